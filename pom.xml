@@ -66,6 +66,9 @@
     <!-- Of unit and integration tests alike; Failsafe alone heeds only skipITs. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
+    <!-- With true, Maven logs each goal and each test class. -->
+    <summary.skip>${skipTests}</summary.skip>
+    <summary.phase>test</summary.phase>
     <!-- What programs answer to version; buildnumber-maven-plugin knows the commit. -->
     <build.version>${project.version} (commit ${buildNumber}, Apache Kafka ${kafka.spec.version})</build.version>
 
@@ -88,6 +91,7 @@
     <!-- The version of the protocol specification and of Apache Kafka in the tests. The services' client comes from Spring Boot. -->
     <kafka.spec.version>4.4.0</kafka.spec.version>
     <lz4.version>1.17.1</lz4.version>
+    <maven-core.version>3.10.3</maven-core.version>
     <modulith.version>2.1.1</modulith.version>
     <merge-sort.version>1.1.0</merge-sort.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -126,16 +130,20 @@
     <excluded.tags>full</excluded.tags>
     <surefire.excluded.tags>${excluded.tags}</surefire.excluded.tags>
     <failsafe.excluded.tags>${excluded.tags}</failsafe.excluded.tags>
+    <!-- The same order on every disk makes a failure repeatable. Tests must pass in any: see CONTRIBUTING.md. -->
+    <test.order>alphabetical</test.order>
     <!-- With -am, most modules lack the test that is named. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- Tests log to target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
-    <!-- Error Prone's default checks take twice as long as javac. They check what the full tier or a named test compiles. -->
-    <errorprone.defaults>-XepDisableAllChecks</errorprone.defaults>
-    <!-- For programs and tests alike, in both tiers. -->
-    <errorprone.options>${errorprone.defaults} -XepDisableWarningsInGeneratedCode -Xep:MissingOverride:ERROR -Xep:ReferenceEquality:ERROR -Xep:DefaultCharset:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:ERROR -Xep:NarrowCalculation:ERROR -Xep:IntLongMath:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</errorprone.options>
+    <!-- The formatter, Error Prone and NullAway take longer than javac, so they run only with the full tier or a named test. -->
+    <checks.skip>true</checks.skip>
+    <!-- Begins the argument of Error Prone: -Xplugin: turns it on, and javac ignores an unknown option that begins with -XD. -->
+    <errorprone.switch>-XD</errorprone.switch>
+    <!-- For programs and tests alike. -->
+    <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:MissingOverride:ERROR -Xep:ReferenceEquality:ERROR -Xep:DefaultCharset:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:ERROR -Xep:NarrowCalculation:ERROR -Xep:IntLongMath:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</errorprone.options>
     <!-- Tests that have findings and are not checked. Take a file off when you mend it; add none. No white space. -->
     <errorprone.unchecked.tests><!--
       -->boot/ComposeConnectionIT|boot/ServiceConnectionIT|cleanup/OffsetMapTest|command/CopyIT|<!--
@@ -752,7 +760,7 @@
           <excludedGroups>${surefire.excluded.tags}</excludedGroups>
           <argLine>${test.jvm.arguments}</argLine>
           <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>
-          <runOrder>alphabetical</runOrder>
+          <runOrder>${test.order}</runOrder>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -765,7 +773,7 @@
           <excludedGroups>${failsafe.excluded.tags}</excludedGroups>
           <argLine>${test.jvm.arguments}</argLine>
           <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>
-          <runOrder>alphabetical</runOrder>
+          <runOrder>${test.order}</runOrder>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
         <executions>
@@ -795,7 +803,7 @@
         </file>
       </activation>
       <properties>
-        <format.skip>false</format.skip>
+        <format.skip>${checks.skip}</format.skip>
       </properties>
       <build>
         <pluginManagement>
@@ -827,7 +835,7 @@
                   <configuration>
                     <compilerArgs combine.children="append">
                       <arg>-Xlint:all,-path,-try,-processing,-serial,-classfile,-requires-automatic,-exports</arg>
-                      <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity,jakarta.persistence.MappedSuperclass,jakarta.persistence.Embeddable</arg>
+                      <arg>${errorprone.switch}ErrorProne ${errorprone.options} -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity,jakarta.persistence.MappedSuperclass,jakarta.persistence.Embeddable</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>
@@ -836,7 +844,7 @@
                   <configuration>
                     <compilerArgs combine.children="append">
                       <arg>-Xlint:all,-path,-processing,-serial,-classfile,-try</arg>
-                      <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*/src/test/.*/(${errorprone.unchecked.tests})[.]java -Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF</arg>
+                      <arg>${errorprone.switch}ErrorProne ${errorprone.options} -XepExcludedPaths:.*/src/test/.*/(${errorprone.unchecked.tests})[.]java -Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF</arg>
                     </compilerArgs>
                     <proc>none</proc>
                   </configuration>
@@ -845,6 +853,71 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <!-- In a build with tests, build/summary prints a line for each module. Only the root has this file, and it is built first.
+         IntelliJ IDEA needs Maven's own events. -->
+    <profile>
+      <id>summary</id>
+      <activation>
+        <property>
+          <name>!idea.version</name>
+        </property>
+        <file>
+          <exists>${basedir}/build/summary/pom.xml</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.maven</groupId>
+          <artifactId>maven-core</artifactId>
+          <version>${maven-core.version}</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>summary</id>
+                <phase>${summary.phase}</phase>
+                <goals>
+                  <!-- The goal compile would make the classes this project's artifact, in place of its POM. -->
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <skip>${summary.skip}</skip>
+                  <compileSourceRoots>${project.basedir}/build/summary/src/main/java</compileSourceRoots>
+                  <annotationProcessorPaths combine.self="override"/>
+                  <proc>none</proc>
+                  <!-- It would warn that the root has no main classes. -->
+                  <useIncrementalCompilation>false</useIncrementalCompilation>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>summary</id>
+                <phase>${summary.phase}</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <skip>${summary.skip}</skip>
+                  <mainClass>io.highwater.build.summary.Installer</mainClass>
+                  <classpathScope>test</classpathScope>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- A module with one of these files is an application. Maven takes one file for each profile. -->
@@ -936,7 +1009,8 @@
       </modules>
       <properties>
         <excluded.tags/>
-        <errorprone.defaults/>
+        <checks.skip>false</checks.skip>
+        <errorprone.switch>-Xplugin:</errorprone.switch>
       </properties>
     </profile>
     <!-- A test that is named runs whatever its tier. -->
@@ -949,7 +1023,8 @@
       </activation>
       <properties>
         <surefire.excluded.tags/>
-        <errorprone.defaults/>
+        <checks.skip>false</checks.skip>
+        <errorprone.switch>-Xplugin:</errorprone.switch>
       </properties>
     </profile>
     <profile>
@@ -961,7 +1036,8 @@
       </activation>
       <properties>
         <failsafe.excluded.tags/>
-        <errorprone.defaults/>
+        <checks.skip>false</checks.skip>
+        <errorprone.switch>-Xplugin:</errorprone.switch>
       </properties>
     </profile>
     <!-- With the profile full: more fixed seeds for the random tests, and the long variants of others. -->
@@ -1001,7 +1077,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- For quick builds: compiles and runs tests, but does not check the format. -->
+    <!-- For a named test or the full tier: does not check the format. -->
     <profile>
       <id>quick</id>
       <properties>
@@ -1015,6 +1091,8 @@
         <format.skip>true</format.skip>
         <skipTests>true</skipTests>
         <maven.test.skip>true</maven.test.skip>
+        <!-- Skipped goals would still be downloaded. -->
+        <summary.phase>none</summary.phase>
       </properties>
       <build>
         <pluginManagement>

@@ -109,18 +109,6 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- These tests wait for rebalances and retries half of their time, and all services wait for this module. -->
-          <forkCount>2</forkCount>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
     <!-- Tests of Kotlin listeners. They are in a profile, because the compiler is a large download, and slow to start. -->
     <profile>
@@ -165,6 +153,8 @@
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
+              <!-- These tests wait for rebalances and retries half of their time, and all services wait for this module. -->
+              <forkCount>2</forkCount>
               <systemPropertyVariables>
                 <kotlin.forms>io.highwater.listeners.forms.KotlinForms</kotlin.forms>
               </systemPropertyVariables>

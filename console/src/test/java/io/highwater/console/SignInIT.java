@@ -33,6 +33,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /// Tests the console with tokens, over HTTP. One stub server acts as the issuer, two services and the relay.
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SignInIT {
     private final HttpClient http = HttpClient.newHttpClient();

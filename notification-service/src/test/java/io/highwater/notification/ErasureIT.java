@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.assertj.core.util.Throwables;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /// Tests an erasure at each step of a delivery. The system test `PersonalDataIT` searches the whole platform.
+@Tag("full")
 @ExtendWith(OutputCaptureExtension.class)
 class ErasureIT {
     private final Processes processes = Processes.RUNNING;

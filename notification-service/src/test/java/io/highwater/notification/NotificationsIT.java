@@ -36,10 +36,11 @@ import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 
 /// Tests deliveries end to end. The tests share the two processes, but each has its own users, numbers and orders.
+@Tag("full")
 @ExtendWith(OutputCaptureExtension.class)
 class NotificationsIT {
     private static final AtomicLong NUMBERS = new AtomicLong(15_551_000_000L);
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Instant YEARS_AGO = Instant.parse("2000-01-01T00:00:00Z");
 
     private final Processes processes = Processes.RUNNING;

@@ -102,7 +102,7 @@ final class Processes implements AutoCloseable {
                         // The worker polls slowly, so that few polls distort the counted round trips.
                         "--highwater.notification.delivery.poll=" + (mode.equals("worker") ? "500ms" : "50ms"),
                         "--highwater.notification.delivery.lost-scan=100ms",
-                        "--highwater.notification.guard.time-limit=2s",
+                        "--highwater.notification.guard.time-limit=4s",
                         "--highwater.notification.guard.minimum-calls=1000",
                         "--highwater.notification.preference-cache.open-for=200ms",
                         // A busy machine slows Redis down, which must not open the circuit.

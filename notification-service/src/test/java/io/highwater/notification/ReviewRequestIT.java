@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.highwater.contracts.orders.ReviewRequested;
 import java.time.Instant;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that a review request is delivered like an order event.
+@Tag("full")
 class ReviewRequestIT {
     private final Processes processes = Processes.RUNNING;
     private final Customer user = new Customer();

@@ -4,8 +4,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class ArchitectureTest {
     private static final List<String> LAYERS = List.of(
             "..insights.model", "..insights.topology", "..insights.projection", "..insights.query", "..insights.web");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.testing.TestDatabase;
 import java.nio.charset.Charset;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -196,7 +197,8 @@ class OrdersApiIT {
     void aRequestThatPrefersToWaitGetsTheEndOfItsSaga() {
         var user = "user-" + UUID.randomUUID();
         var response = CompletableFuture.supplyAsync(() -> postAndWait(orderOf(user), "wait=60"));
-        await().until(() -> json(get("/orders?userId=" + user)).get("orders").size() == 1);
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> json(get("/orders?userId=" + user)).get("orders").size() == 1);
 
         // As another instance would.
         jdbc.sql("UPDATE orders SET status = 'REJECTED', reason = 'OUT_OF_STOCK', detail = '' WHERE user_id = ?")

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -52,12 +53,13 @@ class RelayEndpointIT {
 
         post("inventory", "{\"action\": \"resnapshot\"}");
 
-        await().untilAsserted(() -> assertThat(get("/inventory").body())
-                .contains(
-                        "\"state\":\"WAITING\"",
-                        "\"detail\":\"the resnapshot cannot begin: cannot write the position"));
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(get("/inventory").body())
+                        .contains(
+                                "\"state\":\"WAITING\"",
+                                "\"detail\":\"the resnapshot cannot begin: cannot write the position"));
         Files.delete(inTheWay);
-        await().until(() -> Files.exists(directory.resolve("inventory.position")));
+        await().atMost(Duration.ofSeconds(30)).until(() -> Files.exists(directory.resolve("inventory.position")));
     }
 
     @ParameterizedTest

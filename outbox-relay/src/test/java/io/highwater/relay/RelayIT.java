@@ -179,7 +179,7 @@ class RelayIT {
 
         var restarts = status().restarts();
         database.stop();
-        await().atMost(Duration.ofSeconds(10)).until(() -> status().link() == BlockedComponent.DATABASE);
+        await().until(() -> status().link() == BlockedComponent.DATABASE);
         database.startAgain();
         insert(10, 20);
 
@@ -189,6 +189,7 @@ class RelayIT {
         assertThat(status().lastError()).isNotNull();
     }
 
+    @Tag("full")
     @Test
     void aRowThatCannotBeSentIsPutAsideAndTheNextOnesGoOn() throws SQLException {
         startRelay();

@@ -48,7 +48,7 @@ import tools.jackson.databind.json.JsonMapper;
 class AccessIT {
     private static final String CUSTOMER = "auth0|a/b%c";
 
-    private final Platform platform = Platform.running().secured();
+    private final Platform platform = Platform.secured();
     private final RunDirectory directory = platform.directory();
     private final Secrets secrets = directory.secrets();
     private final HttpClient http = HttpClient.newHttpClient();

@@ -61,7 +61,7 @@ class BackupIT {
                     "payments",
             "SELECT saga_id, type, business_key, status, reason, data, state -> 'steps' FROM saga_instance", "sagas");
 
-    private static final Platform PLATFORM = Platform.running().secured();
+    private static final Platform PLATFORM = Platform.secured();
     private static final Map<String, Dump> DUMPS = new HashMap<>();
 
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();

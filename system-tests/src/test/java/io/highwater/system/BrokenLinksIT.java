@@ -53,7 +53,7 @@ class BrokenLinksIT {
     private static final String CUSTOMER = "links";
 
     /// The secured platform, because an ACL can block exactly one topic or consumer.
-    private final Platform platform = Platform.running().secured();
+    private final Platform platform = Platform.secured();
 
     private final Shop shop = Shop.of(platform);
 

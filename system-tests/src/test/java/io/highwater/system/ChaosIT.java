@@ -23,7 +23,7 @@ class ChaosIT {
     private static final int SEED = Integer.getInteger("chaos.seed", 1);
     private static final int ORDERS_A_SECOND = 3;
 
-    private final Platform platform = Platform.running().secured();
+    private final Platform platform = Platform.secured();
 
     @Test
     void everyPromiseIsKeptThoughEveryProcessIsKilled() throws Exception {

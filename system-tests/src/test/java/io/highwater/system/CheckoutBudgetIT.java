@@ -26,7 +26,7 @@ class CheckoutBudgetIT {
     private static final int ROUND_TRIPS_OF_A_GET = 4;
 
     /// The secured platform, which like the default platform runs without Connect.
-    private final Platform platform = Platform.running().secured();
+    private final Platform platform = Platform.secured();
 
     @Test
     void anOrderStaysWithinItsBudgets() {

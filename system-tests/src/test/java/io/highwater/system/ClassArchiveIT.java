@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClassArchiveIT {
     private static final Pattern ARCHIVE = Pattern.compile("/class-archives/([\\w-]+)\\.\\w+\\.jsa");
 
-    private final Platform platform = Platform.running().secured();
+    private final Platform platform = Platform.secured();
 
     @ParameterizedTest
     @ValueSource(

@@ -28,7 +28,7 @@ class ConnectTrials {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final String COPY = "connect-orders_events";
 
-    private final Platform platform = Platform.running().separated();
+    private final Platform platform = Platform.separated();
     private final Ports ports = platform.directory().ports();
     private final Path data = platform.directory().folder("connect");
 

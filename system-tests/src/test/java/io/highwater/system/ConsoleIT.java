@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
 class ConsoleIT {
-    private final Platform platform = Platform.running().secured();
+    private final Platform platform = Platform.secured();
     private final Shop shop = Shop.of(platform);
 
     @AutoClose

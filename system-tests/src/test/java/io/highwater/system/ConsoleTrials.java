@@ -37,7 +37,7 @@ class ConsoleTrials {
         })
         """;
 
-    private final Platform platform = Platform.running().separated();
+    private final Platform platform = Platform.separated();
 
     @Test
     void measure() throws Exception {

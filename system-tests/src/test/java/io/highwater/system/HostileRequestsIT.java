@@ -36,7 +36,7 @@ class HostileRequestsIT {
     /// Allowed heap growth in bytes, for classes, pools and caches that are initialized on first use.
     private static final long MARGIN = 24 * 1024 * 1024;
 
-    private final RunDirectory directory = Platform.running().secured().directory();
+    private final RunDirectory directory = Platform.secured().directory();
     private final Optional<String> token = Addresses.in(directory).token();
     private final HttpClient http = HttpClient.newHttpClient();
 

@@ -40,7 +40,7 @@ class InsightsTrials {
     private static final int EVENTS = 1_000_000;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    private final Platform platform = Platform.running().separated();
+    private final Platform platform = Platform.separated();
     private final Shop shop = Shop.of(platform);
     private final Random random = new Random();
 

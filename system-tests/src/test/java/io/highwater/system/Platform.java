@@ -59,12 +59,18 @@ final class Platform implements AutoCloseable {
 
     private static final AtomicReference<@Nullable Platform> SHARED = new AtomicReference<>();
 
+    static {
+        // Only for an aborted run. Normally PlatformLifecycle stops the platform first.
+        Runtime.getRuntime().addShutdownHook(new Thread(Platform::closeShared));
+    }
+
     private final Path data;
     private final int portOffset;
     private final Cluster cluster;
     private final Map<String, String> environment;
     private final Path runnerJar = Path.of(System.getProperty("runner.jar")).normalize();
     private volatile boolean isQuickStart = !"false".equals(System.getProperty("platform.quick"));
+    private volatile boolean isAsConfigured = true;
 
     private Platform(Path data, int portOffset, Cluster cluster) {
         this(data, portOffset, cluster, Map.of());
@@ -77,14 +83,36 @@ final class Platform implements AutoCloseable {
         this.environment = environment;
     }
 
-    /// Returns the platform that all tests share, starting it on the configured cluster on first use.
-    static Platform running() {
-        Platform shared = Holder.RUNNING;
-        if (!STAYS && SHARED.get() == null) {
-            throw new IllegalStateException(
-                    "A test has replaced the shared platform. List it last in PlatformClassOrderer.");
+    /// Returns the platform that tests share, with its first options. If an earlier test has stopped it
+    /// or changed them,
+    /// a new one starts.
+    static synchronized Platform running() {
+        if (!shared().isAsConfigured) {
+            closeShared();
         }
-        return shared;
+        return shared();
+    }
+
+    /// Returns the shared platform, restarted with `--secure` and its data if necessary. Each application then has its
+    /// own JVM, and Connect does not run.
+    static synchronized Platform secured() {
+        Platform platform = shared();
+        if (!platform.directory().secrets().isSecured()
+                || platform.directory().layout().light()) {
+            platform.restart("--secure");
+        }
+        return platform;
+    }
+
+    /// Returns the shared platform, restarted if necessary so that each application has its own JVM with the default
+    /// options. Used by trials that kill or measure processes.
+    static synchronized Platform separated() {
+        Platform platform = shared();
+        if (platform.isQuickStart || platform.directory().layout().light()) {
+            platform.isQuickStart = false;
+            platform.restart("--connect=" + WITH_CONNECT);
+        }
+        return platform;
     }
 
     /// Starts a separate platform, in addition to the shared one.
@@ -92,8 +120,8 @@ final class Platform implements AutoCloseable {
         return start(data, PORT_OFFSET + portOffset, cluster, false, false);
     }
 
-    /// Returns a separate platform on bundled brokers, which the test starts with [#up]. It replaces the shared
-    /// one, so [PlatformClassOrderer] must put the test last.
+    /// Returns a separate platform on bundled brokers, which the test starts with [#up]. The shared one stops,
+    /// to leave it the machine.
     static Platform stopped(Path data, int portOffset, Map<String, String> environment) {
         closeShared();
         return new Platform(data, PORT_OFFSET + portOffset, new BundledBrokers(), environment);
@@ -165,26 +193,8 @@ final class Platform implements AutoCloseable {
         return "jdbc:postgresql://localhost:%s/%s".formatted(directory().ports().of(Ports.POSTGRES), name);
     }
 
-    /// Restarts the platform if necessary, so that each application has its own JVM with the default options. Used
-    /// by trials that kill or measure processes.
-    Platform separated() {
-        if (isQuickStart || directory().layout().light()) {
-            isQuickStart = false;
-            restart("--connect=" + WITH_CONNECT);
-        }
-        return this;
-    }
-
-    /// Restarts the platform with `--secure` if necessary, keeping its data. Each application then has its own JVM,
-    /// and Connect does not run.
-    Platform secured() {
-        if (!directory().secrets().isSecured() || directory().layout().light()) {
-            restart("--secure");
-        }
-        return this;
-    }
-
     private void restart(String option) {
+        isAsConfigured = false;
         run(Duration.ofMinutes(2), List.of("down"));
         up(option);
     }
@@ -309,34 +319,34 @@ final class Platform implements AutoCloseable {
     /// Stops the shared platform, if it is running.
     static void closeShared() {
         Platform shared = SHARED.getAndSet(null);
-        if (shared != null) {
+        if (shared != null && !STAYS) {
             shared.close();
         }
     }
 
-    record Result(int exitCode, String output) {}
-
-    private static final class Holder {
-        static final Platform RUNNING = startConfigured();
-
-        private static Platform startConfigured() {
-            Path data = Path.of(System.getProperty("platform.data"));
-            // Only for an aborted run. Normally PlatformLifecycle stops the platform first.
-            Runtime.getRuntime().addShutdownHook(new Thread(Platform::closeShared));
-            if (STAYS) {
-                var platform = new Platform(data, PORT_OFFSET, new BundledBrokers());
-                return platform.runner(Duration.ofMinutes(1), "status").exitCode() == 0
-                        ? platform
-                        : start(data, PORT_OFFSET, platform.cluster, WITH_CONNECT, LIGHT);
-            }
-            // An earlier run may have left the build's data folder in secured mode.
-            if (data.getParent().endsWith("target")) {
-                emptyFolder(data.getFileName().toString());
-            }
-            Platform started =
-                    start(data, PORT_OFFSET, Cluster.asConfigured(data.resolve("apache-kafka")), WITH_CONNECT, LIGHT);
-            SHARED.set(started);
-            return started;
+    private static Platform shared() {
+        Platform shared = SHARED.get();
+        if (shared == null) {
+            shared = startConfigured();
+            SHARED.set(shared);
         }
+        return shared;
     }
+
+    private static Platform startConfigured() {
+        Path data = Path.of(System.getProperty("platform.data"));
+        if (STAYS) {
+            var platform = new Platform(data, PORT_OFFSET, new BundledBrokers());
+            return platform.runner(Duration.ofMinutes(1), "status").exitCode() == 0
+                    ? platform
+                    : start(data, PORT_OFFSET, platform.cluster, WITH_CONNECT, LIGHT);
+        }
+        // An earlier run or test may have left the build's data folder in secured mode.
+        if (data.getParent().endsWith("target")) {
+            emptyFolder(data.getFileName().toString());
+        }
+        return start(data, PORT_OFFSET, Cluster.asConfigured(data.resolve("apache-kafka")), WITH_CONNECT, LIGHT);
+    }
+
+    record Result(int exitCode, String output) {}
 }

@@ -16,7 +16,7 @@ class RelayTrials {
     private static final int ROWS = 20_000;
     private static final int KILLS = 30;
 
-    private final Platform platform = Platform.running().separated();
+    private final Platform platform = Platform.separated();
 
     /// Each kill happens while rows are in flight, after the rows of the previous kill have arrived.
     @Test

@@ -31,6 +31,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -40,6 +41,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Tests the saga steps on a real database. Replies are read from the outbox.
+@Tag("full")
 @SpringBootTest(properties = {"highwater.bootstrap-servers=localhost:1", "highwater.inventory.keep=30d"})
 class ReservationServiceIT {
     static {

@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
@@ -31,6 +32,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Gives a seeded series of messages to one JPA handler, first one by one and then as a backlog.
+@Tag("full")
 class BacklogEquivalenceIT extends JpaListenerFixture {
     private static final long SEED = Long.getLong("listener.seed", 1);
     private static final int MESSAGES = 60;

@@ -12,6 +12,7 @@ import io.highwater.outbox.consume.TopicSettings;
 import io.highwater.testing.TestBroker;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -57,7 +58,8 @@ class BrokerTopicsIT {
 
         topics().await();
 
-        await().untilAsserted(() -> assertThat(retentionOf(deadLetters)).isEqualTo(expected));
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(retentionOf(deadLetters)).isEqualTo(expected));
         assertThat(retention.chosen()).isEqualTo(own == null ? Map.of() : Map.of(deadLetters, "retention.ms=" + own));
     }
 
@@ -66,12 +68,14 @@ class BrokerTopicsIT {
         var topics = topics();
         topics.await();
         admin.deleteTopics(List.of(topic)).all().get();
-        await().until(() -> !admin.listTopics().names().get().contains(topic));
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> !admin.listTopics().names().get().contains(topic));
 
         topics.restoreDeleted();
         topics.restoreDeleted();
 
-        await().ignoreExceptions()
+        await().atMost(Duration.ofSeconds(30))
+                .ignoreExceptions()
                 .untilAsserted(() -> assertThat(admin.describeTopics(List.of(topic))
                                 .allTopicNames()
                                 .get()

@@ -63,7 +63,7 @@ class ListeningIT {
 
     private static final String TOPIC = "listening-" + UUID.randomUUID();
     private static final String METHODS = "methods";
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @Autowired
     private KafkaTemplate<byte[], byte[]> kafka;

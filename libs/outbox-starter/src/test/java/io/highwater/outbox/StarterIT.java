@@ -157,6 +157,7 @@ class StarterIT {
 
     @Test
     void stepsOfOldSagasAreForgotten() {
+        jdbc.sql("DELETE FROM saga_step").update();
         jdbc.sql("INSERT INTO saga_step (saga_id, step) VALUES (:saga, 'reserve'), (:saga, 'release')")
                 .param("saga", UuidV7.next(Clock.systemUTC()))
                 .update();
@@ -170,6 +171,7 @@ class StarterIT {
     @Test
     void deletingReadsNothingThatStays() {
         transactions.executeWithoutResult(transaction -> {
+            jdbc.sql("DELETE FROM saga_step").update();
             jdbc.sql("""
                 INSERT INTO saga_step (saga_id, step, done_at)
                 SELECT uuidv7(age), 'reserve', now() + age

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.highwater.outbox.scheduling.RecurringMessage;
 import java.time.Duration;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 
+@Tag("full")
 @JdbcTest
 class DeclaredScheduleOnH2IT {
     @TestConfiguration(proxyBeanMethods = false)

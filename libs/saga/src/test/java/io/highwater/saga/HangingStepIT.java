@@ -9,8 +9,10 @@ import io.highwater.saga.engine.Step;
 import io.highwater.saga.engine.Timing;
 import io.highwater.saga.engine.TripSaga.Trip;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class HangingStepIT extends BareApplication {
 
     @Test

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.event.EventListener;
 
+@Tag("full")
 class KeyReuseIT extends BareApplication {
     @Test
     void aCallerLearnsWhatAStartHasDone() {

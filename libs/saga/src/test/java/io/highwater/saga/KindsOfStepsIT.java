@@ -22,8 +22,10 @@ import io.highwater.saga.engine.TripSaga.RoomBooked;
 import io.highwater.saga.engine.TripSaga.Trip;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class KindsOfStepsIT extends BareApplication {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final RetryPolicy ONCE = new RetryPolicy(Duration.ofHours(1), Duration.ofHours(1), 1);

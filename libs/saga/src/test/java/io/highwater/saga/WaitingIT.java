@@ -16,9 +16,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Waiting for the end of a saga.
+@Tag("full")
 class WaitingIT extends BareApplication {
     private static final SagaDefinition<Trip> PAYING = paying("trip");
     private static final Duration LONG = Duration.ofMinutes(1);

@@ -3,6 +3,7 @@ package io.highwater.order.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -53,7 +54,7 @@ class PlacementBulkheadTest {
 
     private Thread queue() {
         var request = place(later);
-        await().until(() -> request.getState() == Thread.State.TIMED_WAITING);
+        await().atMost(Duration.ofSeconds(30)).until(() -> request.getState() == Thread.State.TIMED_WAITING);
         return request;
     }
 
@@ -62,6 +63,6 @@ class PlacementBulkheadTest {
     }
 
     private static void awaitDatabase(Thread request) {
-        await().until(() -> request.getState() == Thread.State.WAITING);
+        await().atMost(Duration.ofSeconds(30)).until(() -> request.getState() == Thread.State.WAITING);
     }
 }

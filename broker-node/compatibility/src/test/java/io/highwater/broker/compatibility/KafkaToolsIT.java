@@ -13,10 +13,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs Apache Kafka's command-line tools against the broker.
+@Tag("full")
 class KafkaToolsIT {
     private static final String TOPICS = "org.apache.kafka.tools.TopicCommand";
     private static final String CONFIGS = "org.apache.kafka.tools.ConfigCommand";

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// log.
 ///
 /// `-Dsim.seed=7` replays one seed, `-Dsim.seeds=5000` runs many.
+@Tag("full")
 class CompactionSimulationTest {
     private static final int KEYS = 12;
     private static final int FIRST_TRANSACTIONAL = 2;

@@ -25,10 +25,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.kafka.tools.DumpLogSegments;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Our files on a real disk, as Apache Kafka's own reader and its tool for log files see them.
+@Tag("full")
 class KafkaToolsIT {
     private static final int BATCHES = 600;
     private static final int KEYS = 200;

@@ -14,11 +14,13 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests compaction of batches whose decompressed size far exceeds the cleaner's memory.
+@Tag("full")
 class LargeBatchCompactionTest {
     private static final int MEMORY = 1 << 16;
     private static final int LARGE = 16 * MEMORY;

@@ -8,10 +8,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /// The protocol depends on the JDK, Netty's buffers and the compression codecs, and on nothing else.
+@ArchTag("full")
 @AnalyzeClasses(
         packages = "io.highwater.broker.protocol",
         importOptions = {DoNotIncludeTests.class, ArchitectureTest.WithoutGenerator.class})

@@ -11,12 +11,14 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Enforces the allowed dependencies between the broker's packages.
+@ArchTag("full")
 @AnalyzeClasses(packages = "io.highwater.broker", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     private static final String SETTINGS = "io.highwater.broker.settings..";

@@ -29,10 +29,12 @@ import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests cluster administration: quorum, features, producers, log directories, leaders and authorized operations.
+@Tag("full")
 class ClusterAdminIT {
     @TempDir
     static Path directory;

@@ -286,7 +286,7 @@ class ClusterIT {
                     .get();
         }
         Path partition = directory.resolve("node-3/kept-0");
-        await().until(() -> Files.exists(partition));
+        await().atMost(Duration.ofSeconds(30)).until(() -> Files.exists(partition));
         cluster.stop(3);
         // Simulate a crash.
         Path cleanShutdown = partition.resolveSibling(".kafka_cleanshutdown");

@@ -13,6 +13,7 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -120,14 +121,17 @@ class DamagedFilesIT {
                     .hasSize(RECORDS)
                     .allMatch(record -> record.value().startsWith("true"));
             assertThat(consumer.beginningOffsets(List.of(LEDGER))).containsEntry(LEDGER, 1L);
-            await().untilAsserted(() -> assertThat(reported).containsAll(flipped));
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(reported).containsAll(flipped));
         }
     }
 
     @Test
     void whatCannotBeRepairedIsReported() throws Exception {
         try (var _ = new RunningBroker(directory, Map.of("metadata.log.max.record.bytes.between.snapshots", "1"))) {
-            await().ignoreException(NoSuchElementException.class).untilAsserted(() -> newest(METADATA, ".checkpoint"));
+            await().atMost(Duration.ofSeconds(30))
+                    .ignoreException(NoSuchElementException.class)
+                    .untilAsserted(() -> newest(METADATA, ".checkpoint"));
         }
         var flipped = Set.of(
                 flip("meta.properties", 25),
@@ -136,7 +140,8 @@ class DamagedFilesIT {
                 flip("__transaction_state-0/" + FIRST + ".log", 70));
 
         try (var _ = new RunningBroker(directory, SETTINGS, disk)) {
-            await().untilAsserted(() -> assertThat(reported).containsAll(flipped));
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(reported).containsAll(flipped));
         }
     }
 
@@ -151,7 +156,8 @@ class DamagedFilesIT {
                         batchPositions(METADATA + FIRST + ".log").getLast() + EPOCH_POSITION));
 
         try (var _ = new RunningBroker(directory, SETTINGS, disk)) {
-            await().untilAsserted(() -> assertThat(reported).containsAll(flipped));
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(reported).containsAll(flipped));
         }
     }
 

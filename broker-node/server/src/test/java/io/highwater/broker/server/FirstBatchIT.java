@@ -22,6 +22,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
@@ -63,12 +64,14 @@ class FirstBatchIT {
                     cable.unlock();
                 }
 
-                assertThat(await().until(
+                assertThat(await().atMost(Duration.ofSeconds(30))
+                                .until(
                                         () -> produce(producer, version, topicId, 1),
                                         error -> !error.isRetriable()
                                                 || error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER))
                         .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
-                await().until(() -> produce(producer, version, topicId, 0) == ErrorCode.NONE);
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() -> produce(producer, version, topicId, 0) == ErrorCode.NONE);
                 assertThat(produce(producer, version, topicId, 1)).isEqualTo(ErrorCode.NONE);
             }
         }

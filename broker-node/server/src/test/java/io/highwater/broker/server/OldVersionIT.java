@@ -26,10 +26,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a broker that is older than the cluster's metadata version.
+@Tag("full")
 class OldVersionIT {
     private static final String FEATURE = "metadata.version";
 

@@ -89,7 +89,8 @@ class OwnControllerIT {
                 RawClient.frame(ApiKey.VOTE, (short) 0, 1, vote(1, 7)).skipBytes(Integer.BYTES));
 
         for (byte[] content : List.of(vote, new byte[3], new byte[] {0, 19, 0, 7, 0, 0, 0, 1})) {
-            var answer = await().until(
+            var answer = await().atMost(Duration.ofSeconds(30))
+                    .until(
                             () -> EnvelopeResponse.read(
                                     ask(CONTROLLER, ApiKey.ENVELOPE, 0, new EnvelopeRequest().requestData(content)),
                                     (short) 0),
@@ -147,13 +148,13 @@ class OwnControllerIT {
                 .stream()
                 .map(producer -> producer.lastTimestamp())
                 .toList();
-        await().until(timestampsOn.apply(1), List.of(1_234L)::equals);
-        await().until(timestampsOn.apply(2), List.of(1_234L)::equals);
+        await().atMost(Duration.ofSeconds(30)).until(timestampsOn.apply(1), List.of(1_234L)::equals);
+        await().atMost(Duration.ofSeconds(30)).until(timestampsOn.apply(2), List.of(1_234L)::equals);
 
         set(admin, new ConfigResource(ConfigResource.Type.BROKER, ""), "producer.id.expiration.ms", "1");
 
-        await().until(timestampsOn.apply(1), List::isEmpty);
-        await().until(timestampsOn.apply(2), List::isEmpty);
+        await().atMost(Duration.ofSeconds(30)).until(timestampsOn.apply(1), List::isEmpty);
+        await().atMost(Duration.ofSeconds(30)).until(timestampsOn.apply(2), List::isEmpty);
         set(admin, new ConfigResource(ConfigResource.Type.BROKER, ""), "producer.id.expiration.ms", "86400000");
     }
 
@@ -163,13 +164,14 @@ class OwnControllerIT {
         try (var direct = Admin.create(Map.of("bootstrap.controllers", "127.0.0.1:" + cluster.port(CONTROLLER)))) {
             set(direct, controller, "max.connections", "900");
 
-            await().until(() -> direct.describeConfigs(List.of(controller))
-                    .all()
-                    .get()
-                    .get(controller)
-                    .get("max.connections")
-                    .value()
-                    .equals("900"));
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> direct.describeConfigs(List.of(controller))
+                            .all()
+                            .get()
+                            .get(controller)
+                            .get("max.connections")
+                            .value()
+                            .equals("900"));
         }
     }
 

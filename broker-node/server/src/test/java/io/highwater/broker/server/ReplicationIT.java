@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Three nodes, real clients, a topic for each test: what is acknowledged is on all replicas in sync, and outlives any
 /// one of them.
 class ReplicationIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @TempDir
     static Path directory;

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests Java share consumers on one node. Each test has a topic and a group of the same name.
+@Tag("full")
 class ShareGroupsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Map<String, String> TAKES_DEAD_LETTERS = Map.of("errors.deadletterqueue.group.enable", "true");

@@ -78,7 +78,8 @@ class SmallTransactionsIT {
         producer.commitTransaction();
         long offset = sent.get().offset();
         var committed = new ListOffsetsOptions(IsolationLevel.READ_COMMITTED);
-        await().pollInSameThread()
+        await().atMost(Duration.ofSeconds(30))
+                .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> admin.listOffsets(Map.of(EVENTS, OffsetSpec.latest()), committed)

@@ -1,59 +1,58 @@
 package io.highwater.build.summary;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Lists the tests tagged `full` that a build has left out. No report contains them, so this class reads the sources.
-final class FullTier {
-    /// Matches the tag, which applies to the file's class if it is not indented, and otherwise to the next method.
-    private static final Pattern TAG =
-            Pattern.compile("(?ms)^@Tag\\(\"full\"\\)|^ +@Tag\\(\"full\"\\).*?(?:void|\\w>) (\\w+)\\(");
+/// Counts the tests tagged `full` that a build has left out. No report contains them, so it reads the sources.
+///
+/// @param classes test classes that did not run at all
+/// @param methods test methods of other classes
+record FullTier(int classes, int methods) {
+    static final FullTier NONE = new FullTier(0, 0);
 
-    private FullTier() {}
+    private static final Pattern TAGGED_CLASS = Pattern.compile("(?m)^@(Arch)?Tag\\(\"full\"\\)");
+    private static final Pattern TAGGED_METHOD =
+            Pattern.compile("(?ms)^ +@Tag\\(\"full\"\\).*?(?:void|\\w>) (\\w+)\\(");
 
-    /// Returns one line per module with tests that did not run, or an empty string if there are none.
-    static String left(Path checkout, List<TestCase> reported) throws IOException {
-        var lines = new StringBuilder();
-        for (Path module : Modules.in(checkout)) {
-            var ofModule = reported.stream()
-                    .filter(test -> test.module().equals(module))
-                    .toList();
-            var left = leftIn(module.resolve("src/test/java"), ofModule);
-            if (!left.isEmpty()) {
-                lines.append("  %s: %s%n".formatted(checkout.relativize(module), String.join(", ", left)));
-            }
+    /// @param sources a module's folder of test sources, which need not exist
+    static FullTier left(Path sources, List<TestCase> reported) {
+        if (!Files.isDirectory(sources)) {
+            return NONE;
         }
-        return lines.isEmpty() ? "" : "Left to the full tier (mvn verify -Pfull):%n%s".formatted(lines);
+        try (var files = Files.walk(sources)) {
+            var left = NONE;
+            for (Path file : files.filter(it -> it.toString().endsWith(".java")).toList()) {
+                left = left.plus(leftIn(file, reported));
+            }
+            return left;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    private static List<String> leftIn(Path sources, List<TestCase> reported) throws IOException {
-        var left = new ArrayList<String>();
-        for (Path file : javaFiles(sources)) {
-            String name = file.getFileName().toString().replace(".java", "");
-            var methods = reported.stream()
-                    .filter(test -> test.className().equals(name))
-                    .map(TestCase::method)
-                    .toList();
-            boolean isLeft = TAG.matcher(Files.readString(file))
-                    .results()
-                    .anyMatch(tag -> tag.group(1) == null ? methods.isEmpty() : !methods.contains(tag.group(1)));
-            if (isLeft) {
-                left.add(methods.isEmpty() ? name : name + " (in part)");
-            }
-        }
-        return left.stream().sorted().toList();
+    FullTier plus(FullTier other) {
+        return new FullTier(classes + other.classes, methods + other.methods);
     }
 
-    private static List<Path> javaFiles(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
+    private static FullTier leftIn(Path file, List<TestCase> reported) throws IOException {
+        String name = file.getFileName().toString().replace(".java", "");
+        var ran = reported.stream()
+                .filter(test -> test.className().equals(name))
+                .map(TestCase::method)
+                .toList();
+        String source = Files.readString(file);
+        if (TAGGED_CLASS.matcher(source).find()) {
+            return ran.isEmpty() ? new FullTier(1, 0) : NONE;
         }
-        try (var files = Files.walk(folder)) {
-            return files.filter(file -> file.toString().endsWith(".java")).toList();
-        }
+        long methods = TAGGED_METHOD
+                .matcher(source)
+                .results()
+                .filter(tag -> !ran.contains(tag.group(1)))
+                .count();
+        return new FullTier(0, Math.toIntExact(methods));
     }
 }

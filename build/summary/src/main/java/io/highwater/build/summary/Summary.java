@@ -4,50 +4,90 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Instant;
+import io.highwater.build.summary.TestCase.Result;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.TreeMap;
 
-/// Prints a build's test counts, one line per skip reason, and the tests that are left to the full tier.
-public final class Summary {
-    private static final String FORMAT_NOT_CHECKED = "This build left out the formatter: mvn spotless:check\n";
+/// The last lines of a build: what ran, what did not, and what failed.
+final class Summary {
+    /// A server that does not start fails hundreds of tests alike.
+    private static final int SHOWN_TESTS_PER_MODULE = 5;
 
-    private static final String LINT_NOT_CHECKED =
-            "This build left out Error Prone's default checks: mvn -Pfull -DskipTests clean package\n";
+    private static final int SHOWN_CHARACTERS = 400;
 
     private Summary() {}
 
-    /// @param arguments the checkout, the build's start time (ISO 8601), whether it skipped the formatter, and
-    ///     Error Prone's options
-    public static void main(String[] arguments) throws IOException {
-        Path checkout = Path.of(arguments[0]).toRealPath();
-        List<TestCase> tests = Reports.read(checkout, Instant.parse(arguments[1]));
-        String summary = of(tests)
-                + FullTier.left(checkout, tests)
-                + (arguments[3].contains("-XepDisableAllChecks") ? LINT_NOT_CHECKED : "")
-                + (Boolean.parseBoolean(arguments[2]) ? FORMAT_NOT_CHECKED : "");
-        // Print when Maven exits, below its long list of modules. This thread's group no longer exists by then.
-        ThreadGroup maven = Thread.currentThread().getThreadGroup().getParent();
-        Runtime.getRuntime().addShutdownHook(new Thread(maven, () -> System.out.print(summary)));
-    }
-
-    static String of(List<TestCase> tests) {
-        var skipped = having(TestCase.Result.SKIPPED, tests);
-        var summary = new StringBuilder("Tests: %s passed, %s failed, %s skipped%n"
+    /// @param modules how many the build would have built without a failure
+    static List<String> counts(List<ModuleResult> results, int modules) {
+        var tests = results.stream().flatMap(module -> module.tests().stream()).toList();
+        var skipped = having(Result.SKIPPED, tests);
+        var lines = new ArrayList<String>();
+        lines.add("Tests: %s passed, %s failed, %s skipped"
                 .formatted(
-                        having(TestCase.Result.PASSED, tests).size(),
-                        having(TestCase.Result.FAILED, tests).size(),
+                        having(Result.PASSED, tests).size(),
+                        having(Result.FAILED, tests).size(),
                         skipped.size()));
         skipped.stream()
                 .collect(groupingBy(TestCase::reason, TreeMap::new, toList()))
                 .forEach((reason, alike) ->
-                        summary.append("%5s skipped, %s: %s%n".formatted(alike.size(), reason, classes(alike))));
-        return summary.toString();
+                        lines.add("%5s skipped, %s: %s".formatted(alike.size(), reason, classes(alike))));
+        var left = results.stream().map(ModuleResult::left).reduce(FullTier.NONE, FullTier::plus);
+        if (!left.equals(FullTier.NONE)) {
+            lines.add("Left to the full tier (-Pfull): %s test classes, and %s test methods of others"
+                    .formatted(left.classes(), left.methods()));
+        }
+        if (results.size() < modules) {
+            lines.add("Not built: %s of %s modules".formatted(modules - results.size(), modules));
+        }
+        return lines;
     }
 
-    private static List<TestCase> having(TestCase.Result result, List<TestCase> tests) {
+    /// @param pom the root project's properties
+    static List<String> checksLeftOut(Properties pom) {
+        return Boolean.parseBoolean(pom.getProperty("checks.skip"))
+                ? List.of("Left to the full tier too: the formatter, Error Prone and NullAway")
+                : List.of();
+    }
+
+    /// Names each module that failed, with its failed tests and their files, or else with Maven's message.
+    static List<String> failures(List<ModuleResult> results) {
+        var lines = new ArrayList<String>();
+        for (ModuleResult module : results) {
+            var failed = having(Result.FAILED, module.tests());
+            if (failed.isEmpty() && module.failure().isEmpty()) {
+                continue;
+            }
+            lines.add("");
+            lines.add("FAILED: " + module.folder());
+            if (failed.isEmpty()) {
+                lines.add("  " + shortened(module.failure().orElseThrow()));
+                lines.add("  log: Maven's [ERROR] lines above");
+            }
+            failed.stream().limit(SHOWN_TESTS_PER_MODULE).forEach(test -> lines.addAll(failure(test)));
+            if (failed.size() > SHOWN_TESTS_PER_MODULE) {
+                lines.add("  and %s more, in %s"
+                        .formatted(
+                                failed.size() - SHOWN_TESTS_PER_MODULE,
+                                classes(failed.subList(SHOWN_TESTS_PER_MODULE, failed.size()))));
+            }
+        }
+        return lines;
+    }
+
+    private static List<String> failure(TestCase test) {
+        var lines = new ArrayList<>(List.of("  %s: %s".formatted(test.name(), shortened(test.reason()))));
+        test.files().forEach(file -> lines.add("    " + file));
+        return lines;
+    }
+
+    private static String shortened(String message) {
+        String line = message.strip().replaceAll("\\s+", " ");
+        return line.length() <= SHOWN_CHARACTERS ? line : line.substring(0, SHOWN_CHARACTERS) + " ...";
+    }
+
+    private static List<TestCase> having(Result result, List<TestCase> tests) {
         return tests.stream().filter(test -> test.result() == result).toList();
     }
 

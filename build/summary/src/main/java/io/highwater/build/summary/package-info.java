@@ -1,4 +1,4 @@
-/// The summary at the end of a build: which tests did not run, and why.
+/// What a build with tests prints: a line for each module, and at its end what failed or did not run.
 @NullMarked
 package io.highwater.build.summary;
 

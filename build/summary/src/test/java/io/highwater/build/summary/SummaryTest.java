@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,12 +18,6 @@ class SummaryTest {
 
     @TempDir
     private Path checkout;
-
-    @BeforeEach
-    void makeModules() throws IOException {
-        write("a/pom.xml", "");
-        write("libs/b/pom.xml", "");
-    }
 
     @Test
     void skippedTestsOfThisBuildAreListedByWhatTheyNeed() throws IOException {
@@ -39,7 +35,7 @@ class SummaryTest {
             <testcase classname="shop.EarlierIT"><skipped/></testcase>\
             """);
 
-        assertThat(Summary.of(Reports.read(checkout, BEGIN)).lines())
+        assertThat(Summary.counts(List.of(passed("a"), passed("libs/b")), 2))
                 .containsExactly(
                         "Tests: 1 passed, 1 failed, 3 skipped",
                         "    2 skipped, needs the package kcat: KcatIT, LoginIT",
@@ -47,7 +43,7 @@ class SummaryTest {
     }
 
     @Test
-    void testsOfTheFullTierAreNamedUnlessTheyRan() throws IOException {
+    void testsOfTheFullTierAreCountedUnlessTheyRan() throws IOException {
         String whole = "@Tag(\"full\")\nclass Any {}";
         String part = "class Any {\n    @Tag(\"full\")\n    @Test\n    void slow(int seed) {}\n}";
         write("a/src/test/java/shop/ChaosIT.java", whole);
@@ -55,20 +51,86 @@ class SummaryTest {
         write("a/src/test/java/shop/StockIT.java", part);
         write("a/src/test/java/shop/Shop.java", "class Shop {}");
         write("libs/b/src/test/java/shop/ChaosIT.java", whole);
+        write("libs/b/src/test/java/shop/LayersTest.java", "@ArchTag(\"full\")\nclass Any {}");
         report("a/target/failsafe-reports/TEST-1.xml", BEGIN, """
-            <testcase classname="shop.ChaosIT" name="kills"/>
+            <testcase classname="shop.ChaosIT$Brokers" name="kills"/>
             <testcase classname="shop.CartIT" name="quick"/>
             <testcase classname="shop.StockIT" name="slow(int)[1]"/>\
             """);
 
-        assertThat(FullTier.left(checkout, Reports.read(checkout, BEGIN)).lines())
-                .containsExactly(
-                        "Left to the full tier (mvn verify -Pfull):", "  a: CartIT (in part)", "  libs/b: ChaosIT");
+        assertThat(Summary.counts(List.of(passed("a"), passed("libs/b")), 2))
+                .endsWith("Left to the full tier (-Pfull): 2 test classes, and 1 test methods of others");
     }
 
     @Test
-    void withNothingLeftTheFullTierIsNotMentioned() throws IOException {
-        assertThat(FullTier.left(checkout, Reports.read(checkout, BEGIN))).isEmpty();
+    void withNothingLeftTheFullTierIsNotMentioned() {
+        assertThat(Summary.counts(List.of(passed("a")), 1)).containsExactly("Tests: 0 passed, 0 failed, 0 skipped");
+    }
+
+    @Test
+    void modulesAfterAFailureAreCounted() {
+        assertThat(Summary.counts(List.of(failed("a", "broken")), 3)).endsWith("Not built: 2 of 3 modules");
+    }
+
+    @Test
+    void aModuleHasOneLineWithTheTestsThatRan() throws IOException {
+        report("a/target/surefire-reports/TEST-1.xml", BEGIN, """
+            <testcase classname="shop.CartTest"/>
+            <testcase classname="shop.CartTest"/>
+            <testcase classname="shop.CartTest"><skipped/></testcase>\
+            """);
+
+        assertThat(passed("a").line()).matches("a +ok +12 s +2 tests");
+        assertThat(Summary.failures(List.of(passed("a")))).isEmpty();
+    }
+
+    @Test
+    void aFailedTestIsNamedWithItsReasonAndItsFiles() throws IOException {
+        report("a/target/failsafe-reports/TEST-shop.CartIT.xml", BEGIN, """
+            <testcase classname="shop.CartIT" name="sums(int)[2]"><failure message="expected: 3&#10; but was: 2"/></testcase>
+            <testcase classname="shop.CartIT" name=""><error type="java.lang.NullPointerException"/></testcase>\
+            """);
+        write("a/target/failsafe-reports/shop.CartIT-output.txt", "");
+
+        assertThat(Summary.failures(List.of(failed("a", "There are test failures"))))
+                .containsExactly(
+                        "",
+                        "FAILED: a",
+                        "  CartIT.sums: expected: 3 but was: 2",
+                        "    a/target/failsafe-reports/shop.CartIT-output.txt",
+                        "  CartIT: java.lang.NullPointerException",
+                        "    a/target/failsafe-reports/shop.CartIT-output.txt");
+    }
+
+    @Test
+    void manyFailedTestsAreCounted() throws IOException {
+        String test = "<testcase classname=\"shop.CartIT\" name=\"sums\"><error message=\"no server\"/></testcase>";
+        report("a/target/failsafe-reports/TEST-shop.CartIT.xml", BEGIN, test.repeat(300));
+
+        assertThat(Summary.failures(List.of(failed("a", "There are test failures"))))
+                .hasSizeLessThan(10)
+                .endsWith("  and 295 more, in CartIT");
+    }
+
+    @Test
+    void aFailureOutsideOfTestsHasMavensMessage() {
+        assertThat(Summary.failures(List.of(failed("a", "Compilation failure\nCart.java:[3,1] missing"))))
+                .contains("FAILED: a", "  Compilation failure Cart.java:[3,1] missing");
+    }
+
+    private ModuleResult passed(String module) {
+        return result(module, Optional.empty());
+    }
+
+    private ModuleResult failed(String module, String message) {
+        return result(module, Optional.of(message));
+    }
+
+    private ModuleResult result(String module, Optional<String> failure) {
+        Path folder = checkout.resolve(module);
+        var tests = Reports.read(checkout, folder.resolve("target"), BEGIN);
+        var left = FullTier.left(folder.resolve("src/test/java"), tests);
+        return new ModuleResult(Path.of(module), Duration.ofSeconds(12), tests, left, failure);
     }
 
     private void report(String name, Instant written, String tests) throws IOException {

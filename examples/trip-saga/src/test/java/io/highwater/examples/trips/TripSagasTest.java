@@ -21,6 +21,7 @@ import io.highwater.saga.testing.SagaTester;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the saga definitions without Spring, a broker or a database.
@@ -54,6 +55,7 @@ class TripSagasTest {
         assertThat(outcome.failure().detail()).isEqualTo("no hotel");
     }
 
+    @Tag("full")
     @Test
     void whateverFailsNobodyPaysForATripThatIsNotBooked() {
         for (var version : List.of(

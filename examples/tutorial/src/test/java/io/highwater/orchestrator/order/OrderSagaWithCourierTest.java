@@ -29,6 +29,7 @@ import io.highwater.saga.testing.Fault;
 import io.highwater.saga.testing.SagaTester;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the tutorial's saga step without a broker or a database.
@@ -55,6 +56,7 @@ class OrderSagaWithCourierTest {
             .replies(ShipOrder.class, _ -> new OrderShipped(ORDER, "alice", "HW1", EPOCH))
             .replies(RejectOrder.class, it -> new OrderRejected(ORDER, "alice", it.reason(), it.detail(), EPOCH));
 
+    @Tag("full")
     @Test
     void aCourierStaysBookedExactlyIfTheOrderIsShipped() {
         for (var outcome : tester.runUnderEveryFailure()) {

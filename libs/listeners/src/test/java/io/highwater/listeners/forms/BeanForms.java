@@ -9,6 +9,7 @@ import io.highwater.outbox.consume.EveryDelivery;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -227,7 +228,8 @@ interface BeanForms {
         void verify() {
             assertThat(notes).contains("assigned on desk");
             // Once for each transaction: the failed call, its retry, the duplicate, and bob's visit.
-            await().untilAsserted(
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
                             () -> assertThat(notes).filteredOn("visits"::equals).hasSize(4));
         }
     }

@@ -57,6 +57,7 @@ import org.springframework.util.ClassUtils;
 
 /// Tests every way to write a `@KafkaListener` that spring-kafka offers, each in its own application. The handler fails
 /// once. Either each message takes effect once, or the startup fails.
+@Tag("full")
 @ExtendWith(OutputCaptureExtension.class)
 class ListenerFormsIT {
     private static final Map<String, Object> CLIENT = Map.of("bootstrap.servers", TestBroker.bootstrapServers());

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.util.Assert;
 
+@Tag("full")
 class PositionIdsIT extends RecordsFixture {
     static class Texts extends Listener {
         final AtomicBoolean isMended = new AtomicBoolean();

@@ -39,6 +39,7 @@ import org.springframework.messaging.handler.annotation.Payload;
 import org.springframework.messaging.support.MessageBuilder;
 import tools.jackson.databind.JsonNode;
 
+@Tag("full")
 @ExtendWith(OutputCaptureExtension.class)
 class RecordMappingIT extends RecordsFixture {
     private static final String ANN = "Visit[patient=ann]";

@@ -9,6 +9,7 @@ import io.highwater.outbox.consume.ReadModels;
 import io.highwater.outbox.consume.ResetHandler;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -17,6 +18,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
+@Tag("full")
 class DeclarationsIT extends AccountsFixture {
     static class TwoGroups {
         @KafkaListener(groupId = TOPIC, topics = TOPIC)

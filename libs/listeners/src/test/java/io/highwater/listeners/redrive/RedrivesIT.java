@@ -42,6 +42,7 @@ import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.messaging.handler.annotation.Payload;
 
+@Tag("full")
 class RedrivesIT extends RecordsFixture {
 
     private static final String[] TYPE = {"ce_type", "Address.v1", "ce_source", "/desk"};

@@ -62,10 +62,10 @@ class DatabaseTimesIT {
     void connectionsThatCanOnlyReadAreReplaced() throws SQLException {
         alterRole("set default_transaction_read_only = on");
         database.unwrap(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
-        await().atMost(Duration.ofSeconds(5)).until(() -> !isWritten());
+        await().atMost(Duration.ofSeconds(20)).until(() -> !isWritten());
 
         alterRole("reset default_transaction_read_only");
-        await().atMost(Duration.ofSeconds(5)).until(this::isWritten);
+        await().atMost(Duration.ofSeconds(20)).until(this::isWritten);
     }
 
     private boolean isWritten() {

@@ -24,12 +24,14 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /// Charges a card for each seed, while instances are killed or frozen and the compensation overtakes. The database is
 /// real. All else runs on one thread, so `-Dsim.seed=` replays a saga.
+@Tag("full")
 class CallSimulationIT {
     private static final int SAGAS = 300;
     private static final Tables TABLES =

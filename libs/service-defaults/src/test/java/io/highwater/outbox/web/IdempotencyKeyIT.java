@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.highwater.outbox.erasure.Erasure;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.testing.TestDatabase;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +32,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.context.WebApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("full")
 @SpringBootTest(properties = {"spring.application.name=tickets", "highwater.database=tickets"})
 class IdempotencyKeyIT {
     static {
@@ -119,7 +122,7 @@ class IdempotencyKeyIT {
     @Test
     void aRepetitionIsAConflictWhileTheFirstRequestRuns() {
         var first = CompletableFuture.supplyAsync(() -> post("ada", "hamlet", "{\"slow\": 1}"));
-        await().until(tickets.slowSales::hasQueuedThreads);
+        await().atMost(Duration.ofSeconds(30)).until(tickets.slowSales::hasQueuedThreads);
 
         assertThat(post("ada", "hamlet", "{\"slow\": 1}")).hasStatus(409);
         assertThat(post("bob", "hamlet", BODY)).hasStatusOk();

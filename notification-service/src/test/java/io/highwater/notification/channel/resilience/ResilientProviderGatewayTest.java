@@ -94,7 +94,7 @@ class ResilientProviderGatewayTest {
             }
             return SENT;
         };
-        try (var guarded = guarded()) {
+        try (var guarded = guarded(Duration.ofMillis(100))) {
             assertThat(guarded.send(Channel.SMS, MESSAGE, false))
                     .isEqualTo(new Call.Answered(new SendResult.Unknown("no answer within 100 ms")));
         }
@@ -149,7 +149,11 @@ class ResilientProviderGatewayTest {
     }
 
     private ResilientProviderGateway guarded() {
-        var settings = new ResilienceSettings(2, null, 100, Duration.ofMillis(100), 50, 4, Duration.ofMinutes(1));
+        return guarded(Duration.ofMinutes(1));
+    }
+
+    private ResilientProviderGateway guarded(Duration timeLimit) {
+        var settings = new ResilienceSettings(2, null, 100, timeLimit, 50, 4, Duration.ofMinutes(1));
         return new ResilientProviderGateway(List.of(push, sms), settings, meters);
     }
 

@@ -6,6 +6,7 @@ import io.highwater.broker.compatibility.Command;
 import io.highwater.testing.ports.ReservedPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -47,8 +48,11 @@ record Realm(Path directory, Process kdc) implements AutoCloseable {
                 .redirectOutput(directory.resolve("kdc.out").toFile());
         kdc.environment().putAll(environment(directory));
         var realm = new Realm(directory, kdc.start());
-        await().until(() ->
-                Command.installed("", realm.environment(), List.of("kinit", "-kt", directory + "/keytab", "alice"))
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> Command.installed(
+                                        "",
+                                        realm.environment(),
+                                        List.of("kinit", "-kt", directory + "/keytab", "alice"))
                                 .exitCode()
                         == 0);
         System.setProperty(PROPERTY, settings.toString());

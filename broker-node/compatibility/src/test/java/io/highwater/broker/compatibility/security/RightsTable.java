@@ -6,6 +6,7 @@ import io.highwater.broker.compatibility.RawConnection;
 import io.highwater.broker.compatibility.matrix.RawRequests;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,8 +52,9 @@ record RightsTable(SecuredNode node, Admin admin) {
 
     static void grant(Admin admin, List<AclBinding> acls) throws Exception {
         admin.createAcls(acls).all().get();
-        await().until(() ->
-                admin.describeAcls(AclBindingFilter.ANY).values().get().containsAll(acls));
+        await().atMost(Duration.ofSeconds(30))
+                .until(() ->
+                        admin.describeAcls(AclBindingFilter.ANY).values().get().containsAll(acls));
     }
 
     /// Runs all cases and returns the APIs that they cover.

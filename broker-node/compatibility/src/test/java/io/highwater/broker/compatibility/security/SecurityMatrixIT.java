@@ -263,7 +263,8 @@ class SecurityMatrixIT {
         try (var other = new RawConnection(node.open())) {
             SecuredNode.logIn(other, "PLAIN", "\0alice\0alice-secret");
             long overNs = System.nanoTime() + Duration.ofMillis(700).toNanos();
-            await().until(() -> System.nanoTime() - overNs > 0 || catchThrowable(() -> listGroups(other)) != null);
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> System.nanoTime() - overNs > 0 || catchThrowable(() -> listGroups(other)) != null);
         }
     }
 
@@ -289,10 +290,16 @@ class SecurityMatrixIT {
                             new CreateDelegationTokenOptions().renewers(List.of(new KafkaPrincipal("User", "bob"))))
                     .delegationToken()
                     .get();
-            await().until(() ->
-                    bob.describeDelegationToken().delegationTokens().get().size() == 1);
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> bob.describeDelegationToken()
+                                    .delegationTokens()
+                                    .get()
+                                    .size()
+                            == 1);
             var holder = site.client(node.secure(), "token", token.tokenInfo().tokenId(), token.hmacAsBase64String());
-            await().ignoreExceptions().until(() -> topics(holder).equals(Set.of("t")));
+            await().atMost(Duration.ofSeconds(30))
+                    .ignoreExceptions()
+                    .until(() -> topics(holder).equals(Set.of("t")));
             transcript.note(
                     "valid for",
                     () -> token.tokenInfo().expiryTimestamp()
@@ -314,8 +321,11 @@ class SecurityMatrixIT {
                                     .get()
                             > token.tokenInfo().expiryTimestamp());
             alice.expireDelegationToken(token.hmac()).expiryTimestamp().get();
-            await().until(() ->
-                    bob.describeDelegationToken().delegationTokens().get().isEmpty());
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> bob.describeDelegationToken()
+                            .delegationTokens()
+                            .get()
+                            .isEmpty());
             transcript.note("used after its end", () -> topics(holder));
             transcript.note(
                     "renewed after its end",

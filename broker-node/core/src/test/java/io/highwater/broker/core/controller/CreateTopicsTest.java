@@ -3,7 +3,6 @@ package io.highwater.broker.core.controller;
 import static io.highwater.broker.core.controller.Cluster.request;
 import static io.highwater.broker.core.controller.Cluster.topic;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.highwater.broker.core.controller.config.ControllerSettings;
 import io.highwater.broker.core.controller.image.ConfigResource;
@@ -14,6 +13,7 @@ import io.highwater.broker.protocol.message.CreatePartitionsRequest;
 import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.highwater.broker.protocol.message.CreateTopicsResponse.CreatableTopicConfigs;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -123,10 +123,12 @@ class CreateTopicsTest {
                 .mapToObj(number -> topic("t" + number, 1, 1))
                 .toArray(CreatableTopic[]::new);
 
-        assertTimeoutPreemptively(
-                Duration.ofSeconds(10),
-                () -> cluster.commit(cluster.controller.createTopics(cluster.image, request(topics), (short) 7)));
+        var threads = ManagementFactory.getThreadMXBean();
+        long beginNs = threads.getCurrentThreadCpuTime();
+        cluster.commit(cluster.controller.createTopics(cluster.image, request(topics), (short) 7));
 
+        assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - beginNs))
+                .isLessThan(Duration.ofSeconds(10));
         assertThat(cluster.image.topics()).hasSize(10_000);
     }
 

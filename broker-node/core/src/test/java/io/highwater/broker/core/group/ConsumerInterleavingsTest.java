@@ -19,12 +19,14 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Consumers of both protocols join, leave, hang and lose responses in random order, while appends are delayed or fail,
 /// topics change and the coordinator is reloaded from a compacted log. No partition may ever have two owners, and
 /// finally each must have one. Seeds are chosen as in [GroupInterleavingsTest].
+@Tag("full")
 class ConsumerInterleavingsTest {
     private static final int STEPS = 500;
 

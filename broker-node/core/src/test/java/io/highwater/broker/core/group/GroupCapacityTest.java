@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests how many groups fit into a node with a 128 MB heap, and the behavior at the memory limit.
+@Tag("full")
 class GroupCapacityTest {
     private final GroupHost host = new GroupHost();
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Simulates a Raft quorum with injected faults. `-Dsim.seed=N` replays one seed, `-Dsim.seeds=N` runs more.
+@Tag("full")
 class QuorumSimulationTest {
     static LongStream seeds() {
         Long one = Long.getLong("sim.seed");

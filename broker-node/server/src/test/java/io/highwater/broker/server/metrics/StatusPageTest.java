@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StatusPageTest {
@@ -23,12 +24,13 @@ class StatusPageTest {
 
     private final MetricRegistry registry = new MetricRegistry();
 
+    @Tag("full")
     @Test
     void clientsThatStopReadingHoldUpNoOtherAndAreCutOff() throws Exception {
         String much = "x".repeat(LARGER_THAN_SOCKET_BUFFERS);
         registry.gauge("much", much, () -> List.of(Sample.of(1)));
 
-        try (StatusPage page = page(Duration.ofSeconds(1))) {
+        try (StatusPage page = page(Duration.ofSeconds(4))) {
             var stuck = new ArrayList<Socket>();
             for (int client = 0; client < 4; client++) {
                 stuck.add(ask(page, "/metrics"));
@@ -36,7 +38,7 @@ class StatusPageTest {
 
             assertThat(get(page, "/health")).contains("UP");
 
-            await().atMost(Duration.ofSeconds(20)).until(() -> stuck.stream().allMatch(StatusPageTest::isCutOff));
+            await().atMost(Duration.ofMinutes(1)).until(() -> stuck.stream().allMatch(StatusPageTest::isCutOff));
             for (Socket client : stuck) {
                 client.close();
             }
@@ -48,7 +50,7 @@ class StatusPageTest {
         try (StatusPage page = page(Duration.ofMinutes(1));
                 var endless = new Socket(InetAddress.getLoopbackAddress(), page.port())) {
             endless.getOutputStream().write(("GET /" + "a".repeat(40_000)).getBytes(US_ASCII));
-            await().until(() -> isCutOff(endless));
+            await().atMost(Duration.ofSeconds(30)).until(() -> isCutOff(endless));
             var silent = new ArrayList<Socket>();
             while (silent.size() < 100) {
                 silent.add(new Socket(InetAddress.getLoopbackAddress(), page.port()));

@@ -179,7 +179,9 @@ class S3StoreTest {
     @Test
     void closingEndsACallThatWaits() {
         var call = CompletableFuture.runAsync(() -> store.get("manifest"));
-        await().pollInterval(Duration.ofMillis(10)).until(() -> !requests.isEmpty());
+        await().atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> !requests.isEmpty());
         store.close();
 
         assertThatThrownBy(call::join).hasRootCauseMessage("the node stops");

@@ -16,11 +16,13 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.dao.OptimisticLockingFailureException;
 
 /// The test acts as a consumer and its workers, through a seeded mix of failures, pauses, seeks, rebalances and kills.
+@Tag("full")
 class KeyQueueSimulationTest {
     private static final List<TopicPartition> PARTITIONS =
             List.of(new TopicPartition("notes", 0), new TopicPartition("notes", 1));

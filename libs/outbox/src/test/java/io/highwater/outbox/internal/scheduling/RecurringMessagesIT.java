@@ -26,11 +26,13 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContext;
 
 /// Tests recurring schedules and an operator's actions, with the real poller.
+@Tag("full")
 class RecurringMessagesIT {
     private static final Schedule DAILY = Schedule.every(Duration.ofDays(1)).withName("report");
     private static final Schedule TOMORROW = Schedule.after(Duration.ofDays(1));
@@ -68,11 +70,12 @@ class RecurringMessagesIT {
                     application.downtime("3 days 1 hour");
 
                     awaitSent(1, 1, 1);
-                    await().until(() -> messages(instance)
-                            .find("none")
-                            .orElseThrow()
-                            .dueAt()
-                            .isAfter(Instant.now()));
+                    await().atMost(Duration.ofSeconds(30))
+                            .until(() -> messages(instance)
+                                    .find("none")
+                                    .orElseThrow()
+                                    .dueAt()
+                                    .isAfter(Instant.now()));
                     assertThat(application.sent()).hasSize(3);
                 });
     }
@@ -189,11 +192,12 @@ class RecurringMessagesIT {
             application.downtime("25 hours");
 
             awaitSent(1);
-            await().untilAsserted(() -> assertThat(instance.getBean(HealthIndicator.class)
-                            .health()
-                            .getDetails()
-                            .toString())
-                    .contains("the overdue message insult", "polite"));
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(instance.getBean(HealthIndicator.class)
+                                    .health()
+                                    .getDetails()
+                                    .toString())
+                            .contains("the overdue message insult", "polite"));
             application
                     .jdbc
                     .sql(

@@ -79,8 +79,12 @@ class SchedulingSetupIT {
                 .withPropertyValues("highwater.schema.mode=validate")
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("2-recurring-messages.sql"));
 
-        application.run(_ -> await().until(() ->
-                jdbc.sql("SELECT id FROM outbox_event").query().listOfRows().size() == 2));
+        application.run(_ -> await().atMost(Duration.ofSeconds(30))
+                .until(() -> jdbc.sql("SELECT id FROM outbox_event")
+                                .query()
+                                .listOfRows()
+                                .size()
+                        == 2));
     }
 
     @Test

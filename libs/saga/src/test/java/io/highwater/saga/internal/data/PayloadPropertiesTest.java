@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Sends generated classes through the JSON of the outbox, the listeners and the sagas. `-Dsim.seed` chooses others.
+@Tag("full")
 class PayloadPropertiesTest {
     private static final long SEED = Long.getLong("sim.seed", 1);
 

@@ -22,9 +22,11 @@ import org.apache.kafka.controller.PartitionChangeBuilder;
 import org.apache.kafka.metadata.LeaderRecoveryState;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.server.common.MetadataVersion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Apache Kafka's own controller draws the same conclusions from the same change of a partition.
+@Tag("full")
 class PartitionChangeOracleTest {
     private static final int BROKERS = 5;
     private static final int HISTORIES = 4_000;
