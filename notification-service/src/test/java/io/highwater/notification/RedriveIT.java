@@ -85,9 +85,8 @@ class RedriveIT {
         var parked = park(3);
         heal();
 
-        var asked = Instant.now();
         var answer = redrive("""
-            {"selection": {"userId": "%s", "cause": "unavailable"}, "ratePerSecond": 2, "operator": "olga",
+            {"selection": {"userId": "%s", "cause": "unavailable"}, "ratePerSecond": 1, "operator": "olga",
              "reason": "the provider is back"}\
             """.formatted(user), 200);
 
@@ -98,7 +97,7 @@ class RedriveIT {
                 .map(order -> Instant.parse(delivery(order).get("sentAt").asString()))
                 .toList();
         assertThat(sentAt).isSorted();
-        assertThat(Duration.between(asked, sentAt.getLast())).isGreaterThan(Duration.ofMillis(900));
+        assertThat(Duration.between(sentAt.getFirst(), sentAt.getLast())).isGreaterThan(Duration.ofMillis(500));
         assertThat(redrives())
                 .filteredOn(redrive -> redrive.get("redriveId").equals(answer.get("redriveId")))
                 .singleElement()

@@ -59,6 +59,9 @@ final class Platform implements AutoCloseable {
 
     private static final AtomicReference<@Nullable Platform> SHARED = new AtomicReference<>();
 
+    /// Keeps later tests from trying again, which would take minutes each time and delete the logs.
+    private static boolean isStartFailed;
+
     static {
         // Only for an aborted run. Normally PlatformLifecycle stops the platform first.
         Runtime.getRuntime().addShutdownHook(new Thread(Platform::closeShared));
@@ -83,11 +86,10 @@ final class Platform implements AutoCloseable {
         this.environment = environment;
     }
 
-    /// Returns the platform that tests share, with its first options. If an earlier test has stopped it
-    /// or changed them,
-    /// a new one starts.
+    /// Returns the platform that tests share. Unless it stays after the tests, a new one starts if an earlier test has
+    /// stopped it or changed its options.
     static synchronized Platform running() {
-        if (!shared().isAsConfigured) {
+        if (!shared().isAsConfigured && !STAYS) {
             closeShared();
         }
         return shared();
@@ -327,7 +329,12 @@ final class Platform implements AutoCloseable {
     private static Platform shared() {
         Platform shared = SHARED.get();
         if (shared == null) {
+            if (isStartFailed) {
+                throw new IllegalStateException("The shared platform did not start: see the first test that failed.");
+            }
+            isStartFailed = true;
             shared = startConfigured();
+            isStartFailed = false;
             SHARED.set(shared);
         }
         return shared;

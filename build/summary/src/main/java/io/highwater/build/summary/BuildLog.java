@@ -1,5 +1,6 @@
 package io.highwater.build.summary;
 
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -7,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.maven.execution.AbstractExecutionListener;
+import org.apache.maven.execution.BuildFailure;
 import org.apache.maven.execution.ExecutionEvent;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.MojoExecution;
@@ -29,16 +31,18 @@ public final class BuildLog extends AbstractExecutionListener {
     private final List<ModuleResult> results = new CopyOnWriteArrayList<>();
 
     /// The current goal of each module that is being built.
-    private final Map<Path, String> goals = new ConcurrentSkipListMap<>();
+    private final Map<MavenProject, String> goals = new ConcurrentHashMap<>();
 
     private BuildLog(MavenSession session) {
         this.session = session;
         this.checkout = session.getCurrentProject().getBasedir().toPath();
     }
 
-    /// Does nothing if the build runs with `--debug`.
+    /// Does nothing if the build runs with `--debug`, or if an earlier phase on the command line has installed it.
     public static void install(MavenSession session) {
-        if (LOG.isDebugEnabled()) {
+        // Each installation has a class loader of its own, so only the names are equal.
+        String current = session.getRequest().getExecutionListener().getClass().getName();
+        if (LOG.isDebugEnabled() || current.equals(BuildLog.class.getName())) {
             return;
         }
         var log = new BuildLog(session);
@@ -51,9 +55,9 @@ public final class BuildLog extends AbstractExecutionListener {
     @Override
     public void mojoStarted(ExecutionEvent event) {
         MojoExecution execution = event.getMojoExecution();
-        goals.put(folder(event.getProject()), goal(execution));
+        goals.put(event.getProject(), goal(execution));
         // A goal on the command line, such as dependency:tree, is run for its output.
-        if (execution.getSource() == MojoExecution.Source.LIFECYCLE) {
+        if (execution.getSource() == MojoExecution.Source.LIFECYCLE && LOG.isInfoEnabled()) {
             String logger = execution.getMojoDescriptor().getImplementation();
             System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log." + logger, "warn");
         }
@@ -66,13 +70,17 @@ public final class BuildLog extends AbstractExecutionListener {
 
     @Override
     public void projectFailed(ExecutionEvent event) {
-        Exception failure = event.getException();
-        String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-        LOG.error(finish(event.getProject(), Optional.of(message)).line());
+        fail(event.getProject(), event.getException());
     }
 
     @Override
     public void sessionEnded(ExecutionEvent event) {
+        // Maven has no event for a module that ends with an Error or a RuntimeException.
+        for (MavenProject project : goals.keySet()) {
+            if (session.getResult().getBuildSummary(project) instanceof BuildFailure failure) {
+                fail(project, failure.getCause());
+            }
+        }
         Summary.counts(results, session.getProjects().size()).forEach(LOG::info);
         Summary.checksLeftOut(session.getTopLevelProject().getProperties()).forEach(LOG::info);
         var time = Duration.between(start(), Instant.now());
@@ -84,23 +92,44 @@ public final class BuildLog extends AbstractExecutionListener {
         }
     }
 
+    private void fail(MavenProject project, Throwable failure) {
+        String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        LOG.error(finish(project, Optional.of(message)).line());
+    }
+
     private ModuleResult finish(MavenProject project, Optional<String> failure) {
-        Path folder = folder(project);
-        goals.remove(folder);
-        var tests = Reports.read(checkout, Path.of(project.getBuild().getDirectory()), start());
-        var result = new ModuleResult(
-                folder,
-                Duration.ofMillis(session.getResult().getBuildSummary(project).getTime()),
-                tests,
-                FullTier.left(Path.of(project.getBuild().getTestSourceDirectory()), tests),
-                failure);
+        goals.remove(project);
+        var time =
+                Duration.ofMillis(session.getResult().getBuildSummary(project).getTime());
+        var result = read(project, time, failure);
         results.add(result);
         return result;
     }
 
+    private ModuleResult read(MavenProject project, Duration time, Optional<String> failure) {
+        try {
+            var reports = reports(project);
+            var tests = reports.tests();
+            var left = FullTier.left(Path.of(project.getBuild().getTestSourceDirectory()), tests);
+            return new ModuleResult(folder(project), time, tests, left, reports.unfinishedLogs(), failure);
+        } catch (UncheckedIOException e) {
+            // An exception from a listener would fail a module that has passed, or keep a failure from ending the
+            // build.
+            LOG.warn("The tests of {} are not counted: {}", folder(project), e.getMessage());
+            return new ModuleResult(folder(project), time, List.of(), FullTier.NONE, List.of(), failure);
+        }
+    }
+
     private void printFailures() {
         Summary.failures(results).forEach(System.out::println);
-        goals.forEach((folder, goal) -> System.out.println("Interrupted: %s, in %s".formatted(folder, goal)));
+        goals.forEach((project, goal) -> {
+            System.out.println("INTERRUPTED: %s, in %s".formatted(folder(project), goal));
+            Summary.unfinished(reports(project).unfinishedLogs()).forEach(System.out::println);
+        });
+    }
+
+    private Reports reports(MavenProject project) {
+        return new Reports(checkout, Path.of(project.getBuild().getDirectory()), start());
     }
 
     private Instant start() {

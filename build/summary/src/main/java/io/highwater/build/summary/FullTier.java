@@ -40,11 +40,13 @@ record FullTier(int classes, int methods) {
 
     private static FullTier leftIn(Path file, List<TestCase> reported) throws IOException {
         String name = file.getFileName().toString().replace(".java", "");
+        String source = Files.readString(file);
+        // The tests of an abstract class are reported under the names of its subclasses.
+        boolean isAbstract = source.contains("abstract class " + name);
         var ran = reported.stream()
-                .filter(test -> test.className().equals(name))
+                .filter(test -> isAbstract || test.className().equals(name))
                 .map(TestCase::method)
                 .toList();
-        String source = Files.readString(file);
         if (TAGGED_CLASS.matcher(source).find()) {
             return ran.isEmpty() ? new FullTier(1, 0) : NONE;
         }

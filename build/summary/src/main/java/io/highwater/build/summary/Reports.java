@@ -2,10 +2,8 @@ package io.highwater.build.summary;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -17,42 +15,55 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/// Reads the XML reports of Surefire and Failsafe.
-final class Reports {
-    private static final PathMatcher REPORT = FileSystems.getDefault().getPathMatcher("glob:TEST-*.xml");
+/// Reads what Surefire and Failsafe have written for a module. Its methods throw [UncheckedIOException].
+///
+/// @param target the module's build directory
+/// @param since start of the build; older files are from another build and are ignored
+record Reports(Path checkout, Path target, Instant since) {
+    private static final String LOG_SUFFIX = "-output.txt";
 
     /// Extracts `needs ...` from a skip message, without JUnit's prefix and any details after a colon.
     private static final Pattern NEED = Pattern.compile("needs [^:\\n]+");
 
-    private Reports() {}
+    List<TestCase> tests() {
+        return files("TEST-.*\\.xml").stream().flatMap(this::testsIn).toList();
+    }
 
-    /// @param target a module's build directory
-    /// @param since start of the build; older reports are from another build and are ignored
-    static List<TestCase> read(Path checkout, Path target, Instant since) {
-        return Stream.of("surefire-reports", "failsafe-reports")
-                .map(target::resolve)
-                .filter(Files::isDirectory)
-                .flatMap(folder -> reportsIn(folder, since).stream())
-                .flatMap(report -> testsIn(report, checkout))
+    /// Returns the logs of the test classes that have begun but have no report, relative to the checkout.
+    List<Path> unfinishedLogs() {
+        var reports = files("TEST-.*\\.xml");
+        // Output from before the first class, such as the JVM's, is in a log named null.
+        return files("(?!null-).*" + Pattern.quote(LOG_SUFFIX)).stream()
+                .filter(log -> !reports.contains(log.resolveSibling(
+                        "TEST-" + log.getFileName().toString().replace(LOG_SUFFIX, ".xml"))))
+                .map(checkout::relativize)
                 .toList();
     }
 
-    private static List<Path> reportsIn(Path folder, Instant since) {
+    private List<Path> files(String name) {
+        return Stream.of("surefire-reports", "failsafe-reports")
+                .map(target::resolve)
+                .filter(Files::isDirectory)
+                .flatMap(folder -> filesIn(folder, name).stream())
+                .toList();
+    }
+
+    private List<Path> filesIn(Path folder, String name) {
         // A second execution of a plugin writes to a subfolder.
-        try (var reports = Files.find(
+        try (var files = Files.find(
                 folder,
                 2,
-                (file, attributes) -> REPORT.matches(file.getFileName())
+                (file, attributes) -> file.getFileName().toString().matches(name)
                         && !attributes.lastModifiedTime().toInstant().isBefore(since))) {
-            return reports.sorted().toList();
+            return files.sorted().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static Stream<TestCase> testsIn(Path report, Path checkout) {
+    private Stream<TestCase> testsIn(Path report) {
         String suite = report.getFileName().toString().replaceAll("^TEST-|\\.xml$", "");
-        var files = Stream.of(suite + ".txt", suite + "-output.txt")
+        var files = Stream.of(suite + ".txt", suite + LOG_SUFFIX)
                 .map(report::resolveSibling)
                 .filter(Files::exists)
                 .map(checkout::relativize)
@@ -65,7 +76,7 @@ final class Reports {
             return IntStream.range(0, tests.getLength())
                     .mapToObj(index -> testCase((Element) tests.item(index), files));
         } catch (IOException | ParserConfigurationException | SAXException e) {
-            throw new IllegalStateException("cannot read " + report, e);
+            throw new UncheckedIOException(new IOException("cannot read %s: %s".formatted(report, e), e));
         }
     }
 

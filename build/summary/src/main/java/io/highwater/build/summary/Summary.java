@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import io.highwater.build.summary.TestCase.Result;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -51,20 +52,18 @@ final class Summary {
                 : List.of();
     }
 
-    /// Names each module that failed, with its failed tests and their files, or else with Maven's message.
+    /// Names each module that failed, with its failed tests and their files, and any other cause that Maven gives.
     static List<String> failures(List<ModuleResult> results) {
         var lines = new ArrayList<String>();
-        for (ModuleResult module : results) {
+        for (ModuleResult module :
+                results.stream().filter(ModuleResult::hasFailed).toList()) {
             var failed = having(Result.FAILED, module.tests());
-            if (failed.isEmpty() && module.failure().isEmpty()) {
-                continue;
-            }
             lines.add("");
             lines.add("FAILED: " + module.folder());
-            if (failed.isEmpty()) {
-                lines.add("  " + shortened(module.failure().orElseThrow()));
-                lines.add("  log: Maven's [ERROR] lines above");
-            }
+            module.failure()
+                    .filter(message -> failed.isEmpty() || !message.contains("There are test failures"))
+                    .ifPresent(message -> lines.addAll(List.of("  " + shortened(message), "    see [ERROR] above")));
+            lines.addAll(unfinished(module.unfinishedLogs()));
             failed.stream().limit(SHOWN_TESTS_PER_MODULE).forEach(test -> lines.addAll(failure(test)));
             if (failed.size() > SHOWN_TESTS_PER_MODULE) {
                 lines.add("  and %s more, in %s"
@@ -74,6 +73,10 @@ final class Summary {
             }
         }
         return lines;
+    }
+
+    static List<String> unfinished(List<Path> logs) {
+        return logs.stream().map(log -> "  did not finish: " + log).toList();
     }
 
     private static List<String> failure(TestCase test) {

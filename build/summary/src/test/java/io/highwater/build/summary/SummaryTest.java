@@ -49,6 +49,7 @@ class SummaryTest {
         write("a/src/test/java/shop/ChaosIT.java", whole);
         write("a/src/test/java/shop/CartIT.java", part);
         write("a/src/test/java/shop/StockIT.java", part);
+        write("a/src/test/java/shop/Contract.java", part.replace("class Any", "abstract class Contract"));
         write("a/src/test/java/shop/Shop.java", "class Shop {}");
         write("libs/b/src/test/java/shop/ChaosIT.java", whole);
         write("libs/b/src/test/java/shop/LayersTest.java", "@ArchTag(\"full\")\nclass Any {}");
@@ -118,6 +119,22 @@ class SummaryTest {
                 .contains("FAILED: a", "  Compilation failure Cart.java:[3,1] missing");
     }
 
+    @Test
+    void aTestThatHungIsNamedByItsLogBesideOneThatFailed() throws IOException {
+        report("a/target/failsafe-reports/TEST-shop.CartIT.xml", BEGIN, """
+            <testcase classname="shop.CartIT" name="sums"><failure message="3"/></testcase>\
+            """);
+        for (String suite : List.of("shop.CartIT", "shop.StockIT", "null")) {
+            Path log = write("a/target/failsafe-reports/" + suite + "-output.txt", "");
+            Files.setLastModifiedTime(log, FileTime.from(BEGIN));
+        }
+
+        assertThat(Summary.failures(List.of(failed("a", "There was a timeout in the fork"))))
+                .contains("  There was a timeout in the fork", "  CartIT.sums: 3")
+                .filteredOn(line -> line.contains("did not finish"))
+                .containsExactly("  did not finish: a/target/failsafe-reports/shop.StockIT-output.txt");
+    }
+
     private ModuleResult passed(String module) {
         return result(module, Optional.empty());
     }
@@ -128,9 +145,11 @@ class SummaryTest {
 
     private ModuleResult result(String module, Optional<String> failure) {
         Path folder = checkout.resolve(module);
-        var tests = Reports.read(checkout, folder.resolve("target"), BEGIN);
+        var reports = new Reports(checkout, folder.resolve("target"), BEGIN);
+        var tests = reports.tests();
         var left = FullTier.left(folder.resolve("src/test/java"), tests);
-        return new ModuleResult(Path.of(module), Duration.ofSeconds(12), tests, left, failure);
+        return new ModuleResult(
+                Path.of(module), Duration.ofSeconds(12), tests, left, reports.unfinishedLogs(), failure);
     }
 
     private void report(String name, Instant written, String tests) throws IOException {

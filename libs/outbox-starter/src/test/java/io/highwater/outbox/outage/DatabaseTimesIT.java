@@ -70,7 +70,8 @@ class DatabaseTimesIT {
 
     private boolean isWritten() {
         try {
-            return jdbc.sql("insert into slowly_made values (1)").update() == 1;
+            return jdbc.sql("insert into slowly_made values (1)").update() == 1
+                    && jdbc.sql("delete from slowly_made").update() > 0;
         } catch (DataAccessException _) {
             return false;
         }
