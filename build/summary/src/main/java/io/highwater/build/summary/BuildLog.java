@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.apache.maven.execution.AbstractExecutionListener;
 import org.apache.maven.execution.BuildFailure;
 import org.apache.maven.execution.ExecutionEvent;
@@ -110,7 +111,8 @@ public final class BuildLog extends AbstractExecutionListener {
         try {
             var reports = reports(project);
             var tests = reports.tests();
-            var left = FullTier.left(Path.of(project.getBuild().getTestSourceDirectory()), tests);
+            Path sources = Path.of(project.getBuild().getTestSourceDirectory());
+            var left = runsNamedTests() ? FullTier.NONE : FullTier.left(sources, tests);
             return new ModuleResult(folder(project), time, tests, left, reports.unfinishedLogs(), failure);
         } catch (UncheckedIOException e) {
             // An exception from a listener would fail a module that has passed, or keep a failure from ending the
@@ -126,6 +128,10 @@ public final class BuildLog extends AbstractExecutionListener {
             System.out.println("INTERRUPTED: %s, in %s".formatted(folder(project), goal));
             Summary.unfinished(reports(project).unfinishedLogs()).forEach(System.out::println);
         });
+    }
+
+    private boolean runsNamedTests() {
+        return Stream.of("test", "it.test").anyMatch(session.getUserProperties()::containsKey);
     }
 
     private Reports reports(MavenProject project) {
