@@ -322,7 +322,6 @@ class NotificationsIT {
     }
 
     @Test
-    @Tag("full")
     void aMailWhoseAnswerWasLostIsSentAgainAndSaysSo() {
         prefers("{\"EMAIL\": {\"enabled\": true, \"address\": \"%s@example.org\"}}".formatted(user));
         fault(
@@ -339,7 +338,6 @@ class NotificationsIT {
     }
 
     @Test
-    @Tag("full")
     void aProviderThatHangsHasAnUnknownOutcomeAndTheMessageArrivesLater() {
         prefersSms();
         fault("SMS", "{\"recipient\": \"%s\", \"delayMs\": 60000}".formatted(number));
@@ -377,7 +375,6 @@ class NotificationsIT {
     }
 
     @Test
-    @Tag("full")
     void aUsersRetriesAlsoLeaveInOrder() {
         prefersSms();
         fault("SMS", "{\"recipient\": \"%s\", \"failFirstAttempts\": 2}".formatted(number));
@@ -431,7 +428,6 @@ class NotificationsIT {
     }
 
     @Test
-    @Tag("full")
     void preferencesAreKeptThoughRedisIsDown() {
         prefersSms();
         assertThat(chosenChannels()).containsExactly("SMS");

@@ -187,7 +187,6 @@ class InsightsIT {
 
     @Test
     @Order(4)
-    @Tag("full")
     void numbersAreWholeWhileAnEmptyInstanceJoinsBothRebuildAndOneLeaves() throws Exception {
         takeTheFirstSteps();
         JsonNode before = instance.get("");
@@ -208,7 +207,6 @@ class InsightsIT {
 
     @Test
     @Order(5)
-    @Tag("full")
     void morePartitionsBeginANewGeneration() throws Exception {
         JsonNode before = instance.get("");
         admin.createPartitions(Map.of(TOPIC, NewPartitions.increaseTo(3))).all().get();
@@ -219,7 +217,6 @@ class InsightsIT {
 
     @Test
     @Order(6)
-    @Tag("full")
     void aRebuildFromAShortenedLogMustBeForcedAndSaysSo() throws Exception {
         admin.deleteRecords(Map.of(new TopicPartition(TOPIC, 0), RecordsToDelete.beforeOffset(2)))
                 .all()
@@ -233,7 +230,6 @@ class InsightsIT {
 
     @Test
     @Order(7)
-    @Tag("full")
     void aDeletedTopicLowersNoNumberUntilARebuildIsForced() throws Exception {
         int placed = instance.get("").at("/totals/placed").asInt();
 

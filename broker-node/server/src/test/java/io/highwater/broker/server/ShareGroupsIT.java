@@ -185,7 +185,6 @@ class ShareGroupsIT {
     }
 
     @Test
-    @Tag("full")
     void theRecordOfAMemberThatHangsComesAgainAndEndsAsADeadLetter() throws Exception {
         create("dlq.hanging", TAKES_DEAD_LETTERS);
         set("errors.deadletterqueue.topic.name", "dlq.hanging");
@@ -206,7 +205,6 @@ class ShareGroupsIT {
     }
 
     @Test
-    @Tag("full")
     void theStateOutlivesThePruningOfItsLogAndARestart() throws Exception {
         admin.alterShareGroupOffsets("idle", Map.of(partition(), 7L)).all().get();
         send(IntStream.rangeClosed(0, 10_500).mapToObj(Integer::toString).toArray(String[]::new));

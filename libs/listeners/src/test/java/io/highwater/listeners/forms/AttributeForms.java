@@ -82,7 +82,6 @@ interface AttributeForms {
         void on(Visit visit) {}
     }
 
-    @Row(isQuick = true)
     class ErrorHandlerThatReturns extends Form {
         @KafkaListener(topics = TOPIC, errorHandler = "#{__listener.errorHandler()}")
         void on(Visit visit) {

@@ -49,7 +49,6 @@ interface BeanForms {
         }
     }
 
-    @Row(isQuick = true)
     class Filter extends WithoutAnn {
         @Bean
         RecordFilterStrategy<Object, Object> notAnn() {

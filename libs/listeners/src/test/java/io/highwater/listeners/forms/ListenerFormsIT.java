@@ -85,15 +85,7 @@ class ListenerFormsIT {
         DATABASE.close();
     }
 
-    static Stream<Named<Class<?>>> quickForms() {
-        return forms().filter(form -> rowOf(form.getPayload()).isQuick());
-    }
-
-    static Stream<Named<Class<?>>> otherForms() {
-        return forms().filter(form -> !rowOf(form.getPayload()).isQuick());
-    }
-
-    private static Stream<Named<Class<?>>> forms() {
+    static Stream<Named<Class<?>>> forms() {
         // The profile that compiles the Kotlin forms also names their class.
         var kotlin = Stream.ofNullable(System.getProperty("kotlin.forms"))
                 .map(name -> ClassUtils.resolveClassName(name, null));
@@ -112,7 +104,7 @@ class ListenerFormsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("quickForms")
+    @MethodSource("forms")
     void aMessageTakesEffectOnceOrTheStartIsRefused(Class<?> form, CapturedOutput log) throws Exception {
         var row = rowOf(form);
         var application = application(form).withPropertyValues(row.properties());
@@ -144,14 +136,6 @@ class ListenerFormsIT {
         assertThat(log).contains(row.warning());
     }
 
-    @Tag("full")
-    @ParameterizedTest
-    @MethodSource("otherForms")
-    void theSameHoldsForAllOtherForms(Class<?> form, CapturedOutput log) throws Exception {
-        aMessageTakesEffectOnceOrTheStartIsRefused(form, log);
-    }
-
-    @Tag("full")
     @Test
     void aListIsOneCallAndOnlyItsFailingMessageBecomesADeadLetter() throws Exception {
         ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
@@ -170,7 +154,6 @@ class ListenerFormsIT {
         assertThat(deadLetterCount()).isOne();
     }
 
-    @Tag("full")
     @Test
     void aListenerOfAPatternGetsADeadLetterTopicAndSkipsIt() throws Exception {
         ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
@@ -189,7 +172,6 @@ class ListenerFormsIT {
         assertThat(settings.get("retention.ms").value()).isEqualTo("-1");
     }
 
-    @Tag("full")
     @Test
     void aFilterOfMessagesCanDiscardRecordsThatHaveNone() throws Exception {
         ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
@@ -203,7 +185,6 @@ class ListenerFormsIT {
         assertThat(deadLetterCount()).as("only the broken record").isOne();
     }
 
-    @Tag("full")
     @Test
     void aCheckedExceptionOfAFilterFailsOnlyItsRecord() throws Exception {
         ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
@@ -218,7 +199,6 @@ class ListenerFormsIT {
         assertThat(deadLetterCount()).isOne();
     }
 
-    @Tag("full")
     @Test
     void aTombstoneThatAFilterCannotReadIsNotRetried() throws Exception {
         ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
@@ -243,7 +223,6 @@ class ListenerFormsIT {
         assertThat(deadLetterCount()).isOne();
     }
 
-    @Tag("full")
     @Test
     void aFilterThatFailsWithinAPollIsNotAskedAgainAboutEarlierRecords() throws Exception {
         ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();

@@ -43,7 +43,6 @@ interface ParameterForms {
         }
     }
 
-    @Row(isQuick = true)
     class InMessage extends Form {
         @KafkaListener(topics = TOPIC)
         void on(Message<Visit> message) {
@@ -81,7 +80,6 @@ interface ParameterForms {
         }
     }
 
-    @Row(isQuick = true)
     class InList extends Form {
         @KafkaListener(topics = TOPIC, batch = "true")
         void on(List<Visit> visits, @Header(KafkaHeaders.RECEIVED_KEY) List<String> keys) {
@@ -245,7 +243,6 @@ interface ParameterForms {
         }
     }
 
-    @Row(isQuick = true)
     @KafkaListener(topics = Form.TOPIC)
     class DefaultHandler extends Form {
         @KafkaHandler
@@ -301,7 +298,7 @@ interface ParameterForms {
         void on(Message<Visit> message) {}
     }
 
-    @Row(refusal = "take the message itself", isQuick = true)
+    @Row(refusal = "take the message itself")
     class InMap extends Form {
         @KafkaListener(topics = TOPIC)
         void on(Map<String, Visit> visits) {}

@@ -25,7 +25,6 @@ interface ResultForms {
         }
     }
 
-    @Row(isQuick = true)
     class OfCompletableFuture extends Form {
         @KafkaListener(topics = TOPIC)
         CompletableFuture<Void> on(Visit visit) {
@@ -75,7 +74,7 @@ interface ResultForms {
         }
     }
 
-    @Row(refusal = "call Outbox.append", isQuick = true)
+    @Row(refusal = "call Outbox.append")
     class SentTo extends Form {
         @KafkaListener(topics = TOPIC)
         @SendTo("confirmations")

@@ -14,7 +14,4 @@ import java.lang.annotation.RetentionPolicy;
 
     /// Settings of the application.
     String[] properties() default {};
-
-    /// Whether the default test tier runs the form.
-    boolean isQuick() default false;
 }

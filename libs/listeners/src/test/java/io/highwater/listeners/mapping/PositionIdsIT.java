@@ -53,7 +53,6 @@ class PositionIdsIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void theSameRecordInATopicThatWasMadeAnewIsAnotherMessage() throws Exception {
         send("a", "same");
         assertEffects(Texts.class, "same");

@@ -198,7 +198,6 @@ class RecordMappingIT extends RecordsFixture {
                 OfRecord.class, OfOptional.class, OfPoll.class, OfRecords.class, OfHandlers.class, OfSubclass.class);
     }
 
-    @Tag("full")
     @ParameterizedTest
     @MethodSource("formsWithTombstones")
     void tombstonesArriveInEachOfSpringsForms(Class<?> listener) {
@@ -252,7 +251,6 @@ class RecordMappingIT extends RecordsFixture {
                 Arguments.of(OfMaps.class, "[{'a': {'patient': 'ann'}}]", "[{a=" + ANN + "}]"));
     }
 
-    @Tag("full")
     @ParameterizedTest
     @MethodSource("otherPayloads")
     void aPayloadMayBeOfAnyClass(Class<?> listener, String value, String effect) {
@@ -262,7 +260,6 @@ class RecordMappingIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void theRecordsInAnArrayNeedTheirFields() {
         send("a", "[{'name': 'ann'}]");
 
@@ -282,7 +279,6 @@ class RecordMappingIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void debeziumsRecordsAreReadWithAnyOfTheirWrappers() {
         var quoted = "'{\\'patient\\': \\'ann\\'}'";
         var schema = "{'schema': {'type': '%s'}, 'payload': %s}";
@@ -342,7 +338,6 @@ class RecordMappingIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void modulithsEventsAreChosenByTheNamesOfTheirClasses(CapturedOutput log) {
         LoggingSystem.get(getClass().getClassLoader()).setLogLevel(MappedRoutes.class.getName(), LogLevel.INFO);
         Stream.of(new Visit("ann"), new Reminder("ann"), new Cancellation("ann"))
@@ -367,7 +362,6 @@ class RecordMappingIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void aMethodsUnnamedClassRefusesOtherTypes() {
         Stream.of(new Cancellation("eve"), new Visit("ann")).forEach(this::externalize);
         send("x", "{'patient': 'eve'}", "__TypeId__", "com.example.pets.Visit");
@@ -390,7 +384,6 @@ class RecordMappingIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void springsTypeHeaderSkipsNothingUnlessTheListenerAsksForIt() {
         send("x", "{'patient': 'eve'}", "__TypeId__", "com.example.Visit");
         send("a", "{'patient': 'ann'}", "__TypeId__", "com.example.Cancelled");
@@ -411,7 +404,6 @@ class RecordMappingIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void aMappingThatNamesItsTypesSkipsAllOthers() {
         send("x", "{'patient': 'eve'}", "__TypeId__", "Visit");
         send("a", "{'patient': 'ann'}", "__TypeId__", "visit-booked");
@@ -505,7 +497,6 @@ class RecordMappingIT extends RecordsFixture {
                 Arguments.of(OnHandler.class, "move it to the class"));
     }
 
-    @Tag("full")
     @ParameterizedTest
     @MethodSource("refusals")
     void aMappingThatCannotWorkStopsTheStart(Class<?> listener, String reason) {

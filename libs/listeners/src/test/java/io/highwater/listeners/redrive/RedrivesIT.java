@@ -148,7 +148,6 @@ class RedrivesIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void anOvertakenRecordIsLeftOutUnlessTheOperatorAsksForIt() {
         sendAddress("ann", "bad ann");
         sendAddress("bob", "bad bob 1");
@@ -177,7 +176,6 @@ class RedrivesIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void aRecordThatFailsAgainIsStillOneDeadLetterAndARedriveOutlastsARestart() throws Exception {
         sendAddress("ann", "bad ann");
         application(Addresses.class).run(_ -> {
@@ -199,7 +197,6 @@ class RedrivesIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void theInboxRemembersARecordWhoseDeadLetterWaits() throws Exception {
         sendAddress("ann", "bad ann");
         application(Addresses.class).run(_ -> deadLetters(1));
@@ -223,7 +220,6 @@ class RedrivesIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void aLaterDeadLetterThatWasReadAgainAndTookEffectOvertakesToo() throws Exception {
         sendAddress("ann", "bad old");
         sendAddress("ann", "bad new");
@@ -245,7 +241,6 @@ class RedrivesIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void aDeadLetterThatNamesNoGroupGoesToTheOneThatTheOperatorNames() {
         sendAddress("ann", "bad ann");
 
@@ -273,7 +268,6 @@ class RedrivesIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void anUntypedListenerWithAnIdleConsumerGetsItsDeadLetterToo() {
         sendAddress("ann", "bad ann");
 
@@ -296,7 +290,6 @@ class RedrivesIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void anOversizedRecordIsRedrivenFromItsOwnTopic() throws Exception {
         var small = new NewTopic(name + "-dlt", 1, (short) 1).configs(Map.of("max.message.bytes", "5000"));
         admin.createTopics(List.of(small)).all().get();
@@ -316,7 +309,6 @@ class RedrivesIT extends RecordsFixture {
     }
 
     @Test
-    @Tag("full")
     void theRootCauseOfAPayloadHasThePathOfItsField() {
         send("ann", "{'street': {}}", "ce_id", "1", "ce_type", "Address.v1");
 

@@ -37,7 +37,6 @@ class QuorumSimulationTest {
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("otherSeeds")
-    @Tag("full")
     void theSameHoldsForMoreSeeds(long seed) {
         neverLosesWhatIsCommittedAndAgreesInTheEnd(seed);
     }
