@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -225,6 +226,21 @@ class OnApacheKafkaIT {
             }
             assertThat(actions).hasSize(25).doesNotHaveDuplicates().allMatch(action -> action.endsWith("refused"));
         });
+    }
+
+    @Test
+    void aSagasPageSaysWhatItsCommandWaitsBehind() throws Exception {
+        var queued = UUID.randomUUID();
+        console.stub("/saga-orchestrator/sagas/" + queued, """
+            {"sagaId": "%s", "type": "renewal", "businessKey": "7", "state": "RUNNING", "startedAt": "2026-01-01T00:00:05Z",
+             "traceId": "", "detail": "", "timeline": [], "steps": [{"name": "charge", "state": "IN_FLIGHT", "topic": "cards"}],
+             "awaiting": {"step": "charge", "attempt": 1, "topic": "cards",
+                          "behind": {"sentAt": "2026-01-01T00:00:01Z", "answeredAt": "2026-01-01T00:09:00Z"}}}\
+            """.formatted(queued));
+
+        awaitPage(
+                "/sagas/" + queued,
+                page -> assertThat(page).containsSubsequence("waits behind", "cards", "00:00:01Z", "00:09:00Z"));
     }
 
     @Test

@@ -16,7 +16,7 @@ record Dump(Platform platform, String database, Map<String, String> tables) {
     static Dump of(Platform platform, String database) throws SQLException, IOException {
         var names = platform.rows(
                 database,
-                "SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^outbox|^inbox_position|^saga_route|^saga_input'");
+                "SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^outbox|^inbox_position|^saga_route|^saga_input|^saga_answer|^saga_queued'");
         var tables = new TreeMap<String, String>();
         try (var connection = platform.database(database)) {
             connection.setAutoCommit(false);

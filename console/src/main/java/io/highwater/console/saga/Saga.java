@@ -48,11 +48,16 @@ public record Saga(
     /// The current step and its attempt count.
     ///
     /// @param leg `ACTION`, or `COMPENSATION` while the step is undone
+    /// @param behind null unless the command has had to wait behind others
     public record Awaiting(
             String step,
             @Nullable String leg,
             int attempt,
-            @Nullable String topic) {}
+            @Nullable String topic,
+            @Nullable Behind behind) {}
+
+    /// The earlier command of the same topic that was answered last.
+    public record Behind(Instant sentAt, Instant answeredAt) {}
 
     /// One step and its progress.
     ///

@@ -8,6 +8,7 @@ import io.highwater.listeners.internal.redrive.DeadLetterCleanup;
 import io.highwater.listeners.internal.redrive.LocalListeners;
 import io.highwater.listeners.internal.redrive.Redrives;
 import io.highwater.listeners.internal.retry.DeliveryFailures;
+import io.highwater.listeners.internal.retry.ResentCommands;
 import io.highwater.listeners.internal.topic.DeadLetterRetention;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.consume.TopicSettings;
@@ -39,16 +40,23 @@ final class DeadLettersConfiguration {
     }
 
     @Bean
+    ResentCommands highwaterResentCommands(KafkaClients clients) {
+        return new ResentCommands(clients.admin());
+    }
+
+    @Bean
     DeliveryFailures highwaterDeliveryFailures(
             ListenerSettings settings,
             DeadLetterRetention retention,
+            ResentCommands resends,
             Environment environment,
             ObjectProvider<MeterRegistry> registries) {
         return new DeliveryFailures(
                 settings.retryPolicies().defaults(),
                 registries.getIfUnique(() -> Metrics.globalRegistry),
                 environment.getProperty("spring.application.name", "application"),
-                retention::prepare);
+                retention::prepare,
+                resends);
     }
 
     /// Looks the containers up when they are needed, because a listener's bean may depend on the clean-up.

@@ -3,6 +3,7 @@ package io.highwater.listeners;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.listeners.internal.retry.DeliveryFailures;
+import io.highwater.listeners.internal.retry.ResentCommands;
 import io.highwater.listeners.internal.retry.RetryPolicy;
 import io.highwater.outbox.OutageLog;
 import java.util.List;
@@ -66,9 +67,14 @@ class PoisonMessagesIT extends ListenerFixture {
     @Test
     void aDeadLetterThatIsRefusedHoldsUpOnlyItsKey() throws Exception {
         var refusals = new AtomicInteger();
-        var refusing = new DeliveryFailures(new RetryPolicy(1), meters, "notes", _ -> {
-            throw new IllegalStateException("refusal " + refusals.incrementAndGet());
-        });
+        var refusing = new DeliveryFailures(
+                new RetryPolicy(1),
+                meters,
+                "notes",
+                _ -> {
+                    throw new IllegalStateException("refusal " + refusals.incrementAndGet());
+                },
+                shared.getBean(ResentCommands.class));
         var usual = Factories.of(shared);
         var member = member(
                 usual.with(

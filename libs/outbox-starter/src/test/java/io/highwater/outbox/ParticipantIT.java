@@ -46,6 +46,7 @@ import org.springframework.transaction.annotation.Transactional;
             "highwater.topics.partitions=1",
             "highwater.listener.overrides.cards.attempts=1",
             "highwater.listener.overrides.cards.concurrent-keys=2",
+            "highwater.listener.overrides.cards.not-retryable-exceptions=org.springframework.dao.DataAccessException",
             "highwater.listener.handler-timeout=5s",
             "highwater.outbox.saga-steps.call-lease=1s"
         })
@@ -123,7 +124,9 @@ class ParticipantIT {
         "ThrowsAfterwards, Unknown",
         "Hangs, Unknown",
         "AnswersTooLate, Unknown",
-        "FailsInSql, NeverTried"
+        "FailsInSql, Unknown",
+        "FailsInSqlAfterwards, Unknown",
+        "Deadlocks, NeverTried"
     })
     void theCompensationLearnsWhetherARolledBackActionMayHaveHadAnEffect(String behaviour, String outcome) {
         send("cards", "Charge.v1", UUID.randomUUID().toString(), behaviour);
@@ -154,6 +157,16 @@ class ParticipantIT {
             WHERE inbox.message_id = :id AND reply.causation_id = :id AND inbox.xmin = reply.xmin\
             """).param("id", command).query(Integer.class).single())
                 .isOne();
+    }
+
+    @Test
+    void aCallWhoseHandlerIsGivenUpNoLongerHoldsUpItsCompensation() {
+        send("cards", "ChargeByCall.v1", UUID.randomUUID().toString(), "");
+        send("cards", "Refund.v1", UUID.randomUUID().toString(), "");
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(cards.outcomeOf(saga)).startsWith("Unknown"));
+        cards.release();
     }
 
     private Optional<OffsetDateTime> leaseEnd() {
@@ -215,10 +228,15 @@ class ParticipantIT {
                         jdbc.sql("SELECT 1").query().singleValue();
                     }
                     case "FailsInSql" -> jdbc.sql("SELECT 1 / 0").query().singleValue();
+                    case "Deadlocks" ->
+                        jdbc.sql("DO $$ BEGIN RAISE deadlock_detected; END $$").update();
                     default -> {}
                 }
                 return new RoomBooked(1);
             });
+            if (envelope.subject().equals("FailsInSqlAfterwards")) {
+                jdbc.sql("SELECT 1 / 0").query().singleValue();
+            }
             throw new IllegalStateException("the handler fails after its step");
         }
 

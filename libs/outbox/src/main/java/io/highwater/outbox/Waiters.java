@@ -3,6 +3,8 @@ package io.highwater.outbox;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.internal.transaction.ConnectionFreeFuture;
+import io.highwater.outbox.internal.transaction.ThreadConnections;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +45,11 @@ public final class Waiters<K, V> implements SmartLifecycle {
     }
 
     /// Returns a future that completes on a virtual thread. It fails with a [TimeoutException] after the timeout, or
-    /// when the application stops. It outlasts an outage of the database.
+    /// when the application stops. It outlasts an outage of the database. The connection that
+    /// open-in-view keeps for the
+    /// caller's request goes back to the pool.
+    ///
+    /// @throws IllegalStateException if the caller must hold a connection, as in a transaction
     public CompletableFuture<V> await(K key, Duration timeout) {
         return await(key, timeout, Runnable::run);
     }
@@ -53,8 +59,9 @@ public final class Waiters<K, V> implements SmartLifecycle {
     /// @param scope runs the completion, and with it the caller's stages, on the thread that calls it
     @SuppressWarnings("FutureReturnValueIgnored") // The caller gets the failures of the future itself.
     public CompletableFuture<V> await(K key, Duration timeout, Executor scope) {
-        var waiter =
-                new Waiter<>(key, new CompletableFuture<V>(), scope, System.nanoTime(), NANOSECONDS.convert(timeout));
+        ThreadConnections.releaseAll();
+        var waiter = new Waiter<>(
+                key, new ConnectionFreeFuture<V>(), scope, System.nanoTime(), NANOSECONDS.convert(timeout));
         waiters.add(waiter);
         // A timer of its own, because the caller's stages must not run on the JVM's only timer thread.
         var timer = new CompletableFuture<Boolean>();

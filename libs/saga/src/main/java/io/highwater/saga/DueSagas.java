@@ -4,6 +4,7 @@ import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.internal.tenant.TenantDatabase;
 import io.highwater.saga.internal.deadline.DeadlineProcessor;
 import io.highwater.saga.internal.deadline.DeadlineWatermark;
+import io.highwater.saga.internal.deadline.QueueMonitor;
 import io.highwater.saga.internal.execution.LocalStepKey;
 import io.highwater.saga.internal.execution.RollbackRecorder;
 import io.highwater.saga.internal.execution.SagaInputQueue;
@@ -44,6 +45,7 @@ public final class DueSagas {
     private final Set<Version> versions;
     private final ParkedInputProcessor redelivery;
     private final DeadlineProcessor deadlines;
+    private final QueueMonitor queues;
     private final RollbackRecorder failures;
     private final LocalStepWatchdog locals;
     private final Tenancy tenancy;
@@ -69,6 +71,7 @@ public final class DueSagas {
             Set<Version> versions,
             ParkedInputProcessor redelivery,
             DeadlineProcessor deadlines,
+            QueueMonitor queues,
             RollbackRecorder failures,
             LocalStepWatchdog locals,
             Tenancy tenancy,
@@ -78,6 +81,7 @@ public final class DueSagas {
         this.versions = versions;
         this.redelivery = redelivery;
         this.deadlines = deadlines;
+        this.queues = queues;
         this.failures = failures;
         this.locals = locals;
         this.tenancy = tenancy;
@@ -108,11 +112,11 @@ public final class DueSagas {
         var now = clock.instant();
         failures.flush(database);
         // Most scans find nothing, which a single query detects.
-        var busy = database.call(() -> store.busyAmong(database.tenants(), now));
+        var work = database.call(() -> store.workOf(database.tenants(), now));
+        var awaited = new TreeSet<>(work.hasQueues() ? queues.wakePassed(database, now) : List.<String>of());
         var heard = SingletonSupplier.of(() -> state.watermark.advance(now));
-        var awaited = new TreeSet<String>();
         var dueTimes = new TreeSet<>(Set.of(now));
-        tenancy.current().forEach(busy, _ -> {
+        tenancy.current().forEach(work.busyTenants(), _ -> {
             var due = store.dueSince(now);
             awaited.addAll(
                     Collections.disjoint(due.keySet(), versions)
@@ -139,6 +143,7 @@ public final class DueSagas {
     public void scan() {
         for (var database : tenancy.databases()) {
             failures.flush(database);
+            queues.wakePassed(database, clock.instant());
             tenancy.current().forEach(database.tenants(), _ -> scan(clock.instant(), locals.steps()::run));
         }
     }

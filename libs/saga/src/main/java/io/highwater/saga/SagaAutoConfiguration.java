@@ -20,12 +20,14 @@ import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.internal.tenant.TenantDatabase;
 import io.highwater.outbox.internal.testing.SchemaSetup;
 import io.highwater.outbox.internal.transaction.CommitCheck;
+import io.highwater.outbox.internal.transaction.RepeatedTransactions;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
 import io.highwater.outbox.internal.transaction.TransactionHeartbeat;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.internal.data.SagaJson;
 import io.highwater.saga.internal.deadline.DeadlineProcessor;
 import io.highwater.saga.internal.deadline.DeadlineWatermark;
+import io.highwater.saga.internal.deadline.QueueMonitor;
 import io.highwater.saga.internal.deadline.SagaConsumerGroup;
 import io.highwater.saga.internal.element.ElementStore;
 import io.highwater.saga.internal.execution.DecisionPublisher;
@@ -34,6 +36,7 @@ import io.highwater.saga.internal.execution.RollbackRecorder;
 import io.highwater.saga.internal.execution.SagaExecutor;
 import io.highwater.saga.internal.execution.SagaInputQueue;
 import io.highwater.saga.internal.execution.SagaTracing;
+import io.highwater.saga.internal.execution.SlowAnswers;
 import io.highwater.saga.internal.execution.TimelineLogger;
 import io.highwater.saga.internal.local.LocalStepExecutor;
 import io.highwater.saga.internal.local.LocalStepQueue;
@@ -45,8 +48,10 @@ import io.highwater.saga.internal.messaging.SagaMessageListener;
 import io.highwater.saga.internal.messaging.SagaMessageRouter;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
 import io.highwater.saga.internal.registry.StrandedSagaCheck;
+import io.highwater.saga.internal.store.AnswerStore;
 import io.highwater.saga.internal.store.EndedSagas;
 import io.highwater.saga.internal.store.ParkedInputs;
+import io.highwater.saga.internal.store.QueuedSagas;
 import io.highwater.saga.internal.store.SagaEraser;
 import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.internal.store.SharedRoutes;
@@ -57,7 +62,6 @@ import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
 import java.time.Clock;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
@@ -76,6 +80,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -91,7 +96,8 @@ public final class SagaAutoConfiguration {
     private final String group;
     private final Clock clock;
     private final Tenancy tenancy;
-    private final TransactionTemplate transactions;
+    private final TransactionOperations transactions;
+    private final TransactionOperations newTransactions;
 
     /// Whether the periodic tasks run. False in a test without PostgreSQL, where each poll would log an error.
     private final boolean polls;
@@ -105,11 +111,18 @@ public final class SagaAutoConfiguration {
             SchemaSetup schema) {
         this.tenancy = tenancy;
         this.polls = !schema.isTestWithoutPostgres();
-        this.transactions = new TransactionTemplate(transactionManager);
-        this.transactions.setName(TransactionHeartbeat.LIBRARY_TRANSACTION);
+        this.transactions = transactionsOf(transactionManager, TransactionDefinition.PROPAGATION_REQUIRED);
+        this.newTransactions = transactionsOf(transactionManager, TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         this.settings = settings;
         this.group = settings.groupOf(environment.getProperty("spring.application.name", "application"));
         this.clock = clock.getIfUnique(Clock::systemUTC);
+    }
+
+    private static TransactionOperations transactionsOf(PlatformTransactionManager manager, int propagation) {
+        var template = new TransactionTemplate(manager);
+        template.setName(TransactionHeartbeat.LIBRARY_TRANSACTION);
+        template.setPropagationBehavior(propagation);
+        return new RepeatedTransactions(template);
     }
 
     @Bean
@@ -209,13 +222,41 @@ public final class SagaAutoConfiguration {
     }
 
     @Bean
+    AnswerStore highwaterSagaAnswerStore(DataSource dataSource, Tables tables, Schemas migrated) {
+        return new AnswerStore(JdbcClient.create(dataSource), tables);
+    }
+
+    @Bean
+    SlowAnswers highwaterSagaSlowAnswers(AnswerStore store, SagaDefinitionRegistry definitions) {
+        return new SlowAnswers(store, definitions.shortestTimeouts(), tenancy, transactions);
+    }
+
+    @Bean
+    PeriodicTask highwaterSagaAnswerWriter(SlowAnswers answers) {
+        return new PeriodicTask("saga-answers", SlowAnswers.INTERVAL, tenancy, answers::write, polls);
+    }
+
+    @Bean
+    Expiry highwaterSagaAnswerExpiry(AnswerStore store) {
+        return new Expiry("answers of participants", SlowAnswers.KEEP, clock, store::deleteBefore);
+    }
+
+    @Bean
+    QueueMonitor highwaterSagaQueues(
+            DataSource dataSource, Tables tables, SlowAnswers answers, SagaDefinitionRegistry definitions) {
+        var queued = new QueuedSagas(JdbcClient.create(dataSource), tables);
+        return new QueueMonitor(queued, answers, definitions.shortestTimeouts(), transactions);
+    }
+
+    @Bean
     SagaExecutor highwaterSagaTurns(
             SagaDefinitionRegistry definitions,
             SagaStore store,
             ElementStore elements,
             DecisionPublisher publisher,
+            SlowAnswers answers,
             LocalStepQueue localQueue) {
-        return new SagaExecutor(definitions, store, elements, publisher, localQueue::add, clock);
+        return new SagaExecutor(definitions, store, elements, publisher, answers, localQueue::add, clock);
     }
 
     @Bean
@@ -265,9 +306,6 @@ public final class SagaAutoConfiguration {
     @Bean
     SagaMessageRouter highwaterSagaRouter(
             SagaDefinitionRegistry definitions, Sagas sagas, SagaInputQueue inputQueue, SagaExecutor executor) {
-        var newTransactions =
-                new TransactionTemplate(Objects.requireNonNull(transactions.getTransactionManager()), transactions);
-        newTransactions.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         return new SagaMessageRouter(definitions, sagas, inputQueue, executor, newTransactions);
     }
 
@@ -338,9 +376,10 @@ public final class SagaAutoConfiguration {
             SagaStore store,
             SagaInputQueue inputQueue,
             SagaExecutor executor,
+            QueueMonitor queues,
             RollbackRecorder failures,
             SagaTracing trace) {
-        return new DeadlineProcessor(store, inputQueue, executor, failures, trace, transactions, clock);
+        return new DeadlineProcessor(store, inputQueue, executor, queues, failures, trace, transactions, clock);
     }
 
     @Bean
@@ -361,6 +400,7 @@ public final class SagaAutoConfiguration {
             SagaDefinitionRegistry definitions,
             ParkedInputProcessor redelivery,
             DeadlineProcessor deadlines,
+            QueueMonitor queues,
             RollbackRecorder failures,
             LocalStepWatchdog locals,
             Subscriptions subscriptions,
@@ -369,7 +409,16 @@ public final class SagaAutoConfiguration {
         Function<TenantDatabase, DeadlineWatermark> watermarks = database -> new DeadlineWatermark(
                 new SagaConsumerGroup(group, topics, subscriptions, progress, database), settings, System::nanoTime);
         return new DueSagas(
-                store, definitions.versions(), redelivery, deadlines, failures, locals, tenancy, watermarks, clock);
+                store,
+                definitions.versions(),
+                redelivery,
+                deadlines,
+                queues,
+                failures,
+                locals,
+                tenancy,
+                watermarks,
+                clock);
     }
 
     @Bean

@@ -22,7 +22,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param logBusinessKey Whether each log message about a saga ends with its type and business key. Not needed with a
 ///     log pattern that prints the key from the MDC.
 /// @param maxDeadlineDelay Maximum time that a deadline waits for the consumer group to read earlier messages.
-/// @param keepEarly How long a reply or cancellation is kept if its saga has not started.
+/// @param keepEarly How long a reply is kept if its saga has not started. A cancellation is kept until it does.
 /// @param localThreads Number of local steps that run at once, each with a database connection. Half of the threads are
 ///     reserved for steps that have no thread yet.
 @ConfigurationProperties("highwater.saga")

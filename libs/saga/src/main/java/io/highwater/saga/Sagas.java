@@ -117,13 +117,14 @@ public final class Sagas {
         return start(type, businessKey, data, true).toResult();
     }
 
-    /// Waits for the end of a saga, whichever instance ends it. A wait takes no thread and no connection: all waits
-    /// share one query, which runs at once and then every 25 ms. So wait after the commit of the start.
+    /// Waits for the end of a saga, whichever instance ends it. A wait takes no thread and no connection, also with
+    /// open-in-view: all waits share one query, which runs at once and then every 25 ms.
     ///
     /// @param dataType the class of the saga's data
     /// @return a future that completes on a virtual thread, also for a rejected saga. A saga that does not exist
     ///     is waited for, because it may be about to start. After the timeout, or when this instance stops, the
     ///     future fails with a `TimeoutException`, and the saga goes on
+    /// @throws IllegalStateException in a transaction, which would hold its connection
     public <D> CompletableFuture<SagaResult<D>> whenEnded(UUID sagaId, Class<D> dataType, Duration timeout) {
         return await(Address.of(sagaId), timeout).thenApply(saga -> resultOf(saga, dataType));
     }
@@ -214,6 +215,18 @@ public final class Sagas {
         Stream.of(Operation.Action.values()).forEach(action -> actions.put(action, steps.apply(action)));
         actions.values().removeIf(List::isEmpty);
         return Collections.unmodifiableMap(actions);
+    }
+
+    /// Returns the state of the saga as it was read, with its timers as the participants' queues have postponed them
+    /// since it was stored.
+    public SagaState stateOf(StoredSaga saga) {
+        try {
+            return saga.state().hasEnded() || saga.state().unanswered().isEmpty()
+                    ? saga.state()
+                    : executor.running(saga).withQueues();
+        } catch (StrandedSagaException _) {
+            return saga.state();
+        }
     }
 
     /// Returns the message classes that the saga's current and later waits accept, by message type name. The map is

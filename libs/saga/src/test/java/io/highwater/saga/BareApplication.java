@@ -54,7 +54,7 @@ abstract class BareApplication {
         JDBC.sql("""
             DO $$ BEGIN
                 IF to_regclass('saga_instance') IS NOT NULL THEN
-                    DELETE FROM saga_instance; DELETE FROM saga_input; DELETE FROM saga_route;
+                    DELETE FROM saga_instance; DELETE FROM saga_input; DELETE FROM saga_route; DELETE FROM saga_answer;
                 END IF;
             END $$\
             """).update();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.outbox.internal.tenant.Tenancy;
+import io.highwater.saga.engine.Failure;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.TripSaga;
@@ -212,6 +213,27 @@ class ParkedInputsIT extends BareApplication {
 
             assertThat(ends).extracting(SagaEnded::businessKey).containsExactly("a");
             assertThat(parked()).isZero();
+        });
+    }
+
+    @Test
+    void aCancellationWaitsForItsSagaForYearsAndCostsTheScansNothing() {
+        var cancellable = TripSaga.version(1, TIMING)
+                .cancelledBy("trip_replies", Denied.class, _ -> "a", _ -> "changed my mind")
+                .step(TripSaga.seat())
+                .build();
+        application(cancellable).withBean(Statements.class).run(app -> {
+            var due = app.getBean(DueSagas.class);
+            deliver(app, "someone", "", List.of(new Denied()));
+            JDBC.sql("UPDATE saga_input SET parked_at = now() - interval '3 years'")
+                    .update();
+            due.scan();
+            assertThat(Statements.of(due::scanOnceHeard)).hasSize(1);
+
+            var id = app.getBean(Sagas.class).start("trip", "a", ADA);
+            due.scan();
+
+            assertThat(saga(app, id).state().failure()).isEqualTo(new Failure(Failure.CANCELLED, "changed my mind"));
         });
     }
 

@@ -32,7 +32,8 @@ class ReleasedSagasIT extends BareApplication {
     void sagasThatWereLeftRunningGoOnAfterTheMigration() throws Exception {
         var business = application(TripSaga.business(TIMING));
         business.run(app -> assertThat(app).hasNotFailed());
-        JDBC.sql("DROP TABLE saga_element; ALTER TABLE saga_instance DROP COLUMN start_digest")
+        JDBC.sql(
+                        "DROP TABLE saga_element, saga_answer, saga_queued; ALTER TABLE saga_instance DROP COLUMN start_digest")
                 .update();
         JDBC.sql(new ClassPathResource("sagas-of-1.0.0.sql").getContentAsString(UTF_8))
                 .update();

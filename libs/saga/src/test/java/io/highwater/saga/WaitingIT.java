@@ -2,6 +2,7 @@ package io.highwater.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.highwater.saga.engine.Failure;
 import io.highwater.saga.engine.SagaDefinition;
@@ -91,6 +92,17 @@ class WaitingIT extends BareApplication {
         });
 
         waits.forEach(WaitingIT::assertTimesOut);
+    }
+
+    @Test
+    void aWaitInATransactionIsRefused() {
+        application(PAYING)
+                .run(app -> assertThatIllegalStateException()
+                        .isThrownBy(() -> transactions(app)
+                                .executeWithoutResult(_ -> app.getBean(Sagas.class)
+                                        .whenEnded(UUID.randomUUID(), Trip.class, LONG)
+                                        .join()))
+                        .withMessageContaining("in a transaction"));
     }
 
     private static void assertTimesOut(CompletableFuture<?> wait) {

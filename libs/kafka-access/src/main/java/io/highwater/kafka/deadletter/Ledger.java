@@ -159,13 +159,15 @@ public final class Ledger {
 
     /// Whether the dead letter was redriven or discarded, so that it waits no more.
     boolean isSettled(DeadLetter letter) {
-        var id = letter.id();
+        return isSettled(letter.id(), letter.failedAtMs());
+    }
+
+    boolean isSettled(DeadLetterId id, long failedAtMs) {
         var state = states.get(id);
         return state != null
-                && (letter.failedAtMs() <= Math.max(state.discardedUpToMs, state.redrivenUpToMs)
+                && (failedAtMs <= Math.max(state.discardedUpToMs, state.redrivenUpToMs)
                         || resultOf(id)
-                                .filter(result ->
-                                        result.outcome().settles() && letter.failedAtMs() <= result.failedAtMs())
+                                .filter(result -> result.outcome().settles() && failedAtMs <= result.failedAtMs())
                                 .isPresent());
     }
 

@@ -14,7 +14,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /// Decides whether later records have overtaken dead letters. A later record of the same key counts unless it is a dead
-/// letter of the same group, because the group has handled it, or will before the redrive arrives.
+/// letter of the same group or a saga's resend of one, because the group has handled it, or will before the redrive
+/// arrives.
 ///
 /// Thread-safety: none.
 final class OrderCheck {
@@ -27,6 +28,10 @@ final class OrderCheck {
 
     private record SourceKey(Source source, long hash) {}
 
+    private record SourceCommand(Source source, CommandHash hash) {}
+
+    private record SourceOffset(Source source, long offset) {}
+
     /// Bounds the size of a request, if one key has many dead letters.
     private static final int MAX_LATER_LETTERS = 20;
 
@@ -38,6 +43,11 @@ final class OrderCheck {
 
     /// The offsets of the later records that did not count, for the keys that have some.
     private final Map<SourceKey, NavigableSet<Long>> laterLetters = new HashMap<>();
+
+    /// The offsets of each dead-lettered command and of its resends, by the command and by each of those offsets.
+    private final Map<SourceCommand, Set<Long>> commands = new HashMap<>();
+
+    private final Map<SourceOffset, Set<Long>> copies = new HashMap<>();
 
     OrderCheck(String origin, List<Entry> entries, WaitingLetters waiting) {
         for (var entry : entries) {
@@ -55,9 +65,15 @@ final class OrderCheck {
 
     private boolean overtakes(ConsumerRecord<byte[], byte[]> record, Source source, WaitingLetters waiting) {
         Objects.requireNonNull(missing.get(source)).remove(record.offset());
-        if (!waiting.isUnhandled(record, source.group())) {
+        var command = CommandHash.of(record).map(hash -> new SourceCommand(source, hash));
+        if (!waiting.isUnhandled(record, source.group())
+                && command.filter(commands::containsKey).isEmpty()) {
             return true;
         }
+        command.map(it -> commands.computeIfAbsent(it, _ -> new HashSet<>())).ifPresent(offsets -> {
+            offsets.add(record.offset());
+            copies.put(new SourceOffset(source, record.offset()), offsets);
+        });
         var key = new SourceKey(source, DeadLetterId.keyHashOf(record));
         if (record.offset() > Objects.requireNonNull(later.get(source)).firstOffsetOf(key.hash())) {
             laterLetters.computeIfAbsent(key, _ -> new TreeSet<>()).add(record.offset());
@@ -96,9 +112,11 @@ final class OrderCheck {
     /// Returns the offsets of the key's next dead letters. Only the application can tell if they took effect after all.
     List<Long> laterLettersOf(Entry entry) {
         var offsets = laterLetters.get(new SourceKey(Source.of(entry), entry.keyHash()));
+        var own = copies.getOrDefault(new SourceOffset(Source.of(entry), entry.originalOffset()), Set.of());
         return offsets == null || !entry.hasKey()
                 ? List.of()
                 : offsets.tailSet(entry.originalOffset(), false).stream()
+                        .filter(offset -> !own.contains(offset))
                         .limit(MAX_LATER_LETTERS)
                         .toList();
     }

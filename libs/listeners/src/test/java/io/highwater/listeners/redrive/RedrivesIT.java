@@ -148,6 +148,49 @@ class RedrivesIT extends RecordsFixture {
     }
 
     @Test
+    void theResendsOfACommandShareItsDeadLetterAcrossARestartAndDoNotOvertakeIt() {
+        var saga = UUID.randomUUID().toString();
+        sendCommand(saga, "1");
+        sendCommand(saga, "1");
+        sendAddress("ann", "first");
+        application(Addresses.class).run(_ -> awaitEffects("first"));
+
+        sendCommand(saga, "1");
+        sendAddress("ann", "second");
+        application(Addresses.class).run(context -> {
+            awaitEffects("first", "second");
+            assertThat(readByAPlainConsumer(name + "-dlt")).containsExactly(saga);
+            context.getBean(Addresses.class).mend();
+
+            operator.carryOut(operator.plan(Action.REDRIVE, ""));
+
+            awaitEffects("first", "second", "bad 1");
+            awaitThat(() -> assertThat(operator.waiting()).isEmpty());
+        });
+    }
+
+    @Test
+    void anotherCommandOrAResendAfterADiscardGetsADeadLetterOfItsOwn() {
+        var saga = UUID.randomUUID().toString();
+        sendCommand(saga, "1");
+        sendCommand(saga, "2");
+
+        application(Addresses.class).run(_ -> {
+            deadLetters(2);
+            operator.carryOut(operator.plan(Action.DISCARD, ""));
+
+            sendCommand(saga, "1");
+
+            awaitThat(() -> assertThat(operator.waiting()).hasSize(1));
+        });
+    }
+
+    private void sendCommand(String saga, String id) {
+        var headers = Stream.concat(Stream.of("ce_id", name + id), Stream.of(TYPE));
+        send(saga, "{'street': 'bad %s'}".formatted(id), headers.toArray(String[]::new));
+    }
+
+    @Test
     void anOvertakenRecordIsLeftOutUnlessTheOperatorAsksForIt() {
         sendAddress("ann", "bad ann");
         sendAddress("bob", "bad bob 1");

@@ -3,21 +3,22 @@ package io.highwater.outbox.participant;
 import io.highwater.listeners.internal.retry.Causes;
 import io.highwater.listeners.internal.transaction.AfterRollback;
 import io.highwater.listeners.internal.transaction.HandlerTimeoutException;
+import io.highwater.outbox.internal.outage.Failure;
 import java.sql.SQLException;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Records that an action has run although its transaction was rolled back, because it may have called another
-/// system. A failure of the step's own database is not recorded, or each outage would need an operator.
+/// system. Only an outage or a conflict of the step's own database is excused, or each would need an operator.
 ///
 /// Thread-safety: any thread, inside a transaction.
 ///
@@ -25,51 +26,68 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 record RollbackRecorder(StepAttempts attempts, TransactionOperations newTransactions) {
     private static final Logger LOG = LoggerFactory.getLogger(RollbackRecorder.class);
 
-    private enum Action {
-        RETURNED_OR_RUNNING,
-        THREW,
-        FAILED_IN_OWN_DATABASE
-    }
+    /// The SQLSTATEs of the timeouts of a statement, an idle transaction and a whole one. The step itself was slow.
+    private static final Set<String> TIMEOUTS = Set.of("57014", "25P03", "25P04");
 
-    <R> R run(StepId step, Supplier<R> action) {
-        var commandId = StepId.currentCommandId();
-        var state = new AtomicReference<>(Action.RETURNED_OR_RUNNING);
-        afterRollback(cause -> {
-            if (cause.map(it -> mayHaveHadAnEffect(state.get(), it)).orElse(state.get() == Action.THREW)) {
-                record(step, commandId);
-            }
-        });
+    private static final Set<String> LOCK_NOT_AVAILABLE = Set.of("55P03");
+
+    void run(StepId step, Runnable action) {
+        var ofListener = AfterRollback.current();
+        var attempt = new Attempt(step, ofListener.isPresent());
+        TransactionSynchronizationManager.registerSynchronization(attempt);
+        ofListener.ifPresent(callbacks -> callbacks.add(attempt::rolledBack));
         try {
-            return action.get();
+            action.run();
         } catch (Exception | Error e) { // Kotlin throws checked exceptions undeclared.
-            state.set(isConflict(e) || (isSql(e) && isAborted()) ? Action.FAILED_IN_OWN_DATABASE : Action.THREW);
+            attempt.thrown = e;
             throw e;
         }
     }
 
-    /// @param callback gets the cause of the rollback, which only a typed listener knows
-    private static void afterRollback(Consumer<Optional<Throwable>> callback) {
-        AfterRollback.current()
-                .ifPresentOrElse(
-                        ofListener -> ofListener.add(cause -> callback.accept(Optional.of(cause))),
-                        () -> TransactionSynchronizationManager.registerSynchronization(
-                                new TransactionSynchronization() {
-                                    @Override
-                                    public void afterCompletion(int status) {
-                                        if (status == STATUS_ROLLED_BACK) {
-                                            callback.accept(Optional.empty());
-                                        }
-                                    }
-                                }));
-    }
+    /// Watches the transaction of one action. Another thread reports the rollback of an abandoned handler.
+    private final class Attempt implements TransactionSynchronization {
+        private final StepId step;
+        private final String commandId = StepId.currentCommandId();
+        private final boolean isInTypedListener;
+        private volatile @Nullable Throwable thrown;
 
-    private static boolean mayHaveHadAnEffect(Action action, Throwable cause) {
-        return switch (action) {
-            case THREW -> true;
-            // The timeout closes the connection, so the statement that follows a slow call fails.
-            case FAILED_IN_OWN_DATABASE -> cause instanceof HandlerTimeoutException;
-            case RETURNED_OR_RUNNING -> !isSql(cause) && !isConflict(cause);
-        };
+        /// Whether an exception of a database is one of this database, and not of a second one.
+        private volatile boolean isFailureOwn;
+
+        Attempt(StepId step, boolean isInTypedListener) {
+            this.step = step;
+            this.isInTypedListener = isInTypedListener;
+        }
+
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            isFailureOwn = true;
+        }
+
+        @Override
+        public void beforeCompletion() {
+            isFailureOwn = isFailureOwn || isAborted();
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            if (status != STATUS_COMMITTED && !isInTypedListener && (thrown == null || !isExcused(thrown))) {
+                record(step, commandId);
+            }
+        }
+
+        /// @param cause the reason of the rollback, which only a typed listener knows
+        void rolledBack(Throwable cause) {
+            // The timeout closes the connection, so the statement that follows a slow call seems to meet an outage.
+            if (cause instanceof HandlerTimeoutException || !isExcused(Objects.requireNonNullElse(thrown, cause))) {
+                record(step, commandId);
+            }
+        }
+
+        private boolean isExcused(Throwable failure) {
+            return has(failure, OptimisticLockingFailureException.class)
+                    || (isFailureOwn && isOutageOrConflict(failure));
+        }
     }
 
     private void record(StepId step, String commandId) {
@@ -82,21 +100,29 @@ record RollbackRecorder(StepAttempts attempts, TransactionOperations newTransact
         });
     }
 
-    private static boolean isSql(Throwable thrown) {
-        return Causes.causes(thrown).anyMatch(SQLException.class::isInstance);
-    }
-
-    private static boolean isConflict(Throwable thrown) {
-        return Causes.causes(thrown).anyMatch(OptimisticLockingFailureException.class::isInstance);
-    }
-
-    /// Tells this database from a second one: after a failed statement, PostgreSQL refuses all others.
+    /// After a failed statement, PostgreSQL refuses all others.
     private boolean isAborted() {
         try {
             attempts.jdbc().sql("SELECT 1").query().singleValue();
             return false;
-        } catch (DataAccessException _) {
+        } catch (DataAccessException | TransactionException _) {
             return true;
         }
+    }
+
+    private static boolean isOutageOrConflict(Throwable failure) {
+        return has(failure, SQLException.class)
+                && (Failure.of(failure) == Failure.INFRASTRUCTURE || hasState(failure, LOCK_NOT_AVAILABLE))
+                && !hasState(failure, TIMEOUTS);
+    }
+
+    private static boolean has(Throwable failure, Class<? extends Throwable> cause) {
+        return Causes.causes(failure).anyMatch(cause::isInstance);
+    }
+
+    private static boolean hasState(Throwable failure, Set<String> states) {
+        return Causes.causes(failure)
+                .anyMatch(cause ->
+                        cause instanceof SQLException sql && states.contains(String.valueOf(sql.getSQLState())));
     }
 }

@@ -1,9 +1,11 @@
 package io.highwater.outbox.participant;
 
+import io.highwater.listeners.internal.handle.OpenMessage;
 import io.highwater.outbox.internal.tenant.CurrentTenant;
 import io.highwater.outbox.internal.tenant.SeparateThreads;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -31,7 +33,12 @@ final class RunningCalls implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("saga-step-leases").factory());
 
-    private record Call(String tenant, StepId step) {}
+    /// @param command empty outside a typed listener, where nothing gives a call up
+    private record Call(String tenant, StepId step, Optional<OpenMessage> command) {
+        boolean isAbandoned() {
+            return command.filter(OpenMessage::isAbandoned).isPresent();
+        }
+    }
 
     RunningCalls(StepAttempts attempts, TransactionOperations transactions) {
         this.tenant = attempts.tables().tenant();
@@ -43,7 +50,7 @@ final class RunningCalls implements AutoCloseable {
     /// Runs an attempt that has [begun][StepAttempts#begin]. If it throws, its lease ends.
     void run(StepId step, UUID attemptId, Runnable call) {
         startRenewing();
-        running.put(attemptId, new Call(tenant.get(), step));
+        running.put(attemptId, new Call(tenant.get(), step, OpenMessage.current()));
         try {
             call.run();
         } catch (Exception | Error e) { // Kotlin throws checked exceptions undeclared.
@@ -56,7 +63,9 @@ final class RunningCalls implements AutoCloseable {
 
     /// Whether this instance runs a call of the step. That outlasts its lease if the database was down for long.
     boolean contains(StepId step) {
-        return running.containsValue(new Call(tenant.get(), step));
+        var id = tenant.get();
+        return running.values().stream()
+                .anyMatch(call -> call.step().equals(step) && call.tenant().equals(id));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failures.
@@ -68,11 +77,21 @@ final class RunningCalls implements AutoCloseable {
     }
 
     private void renew() {
+        running.forEach(this::endIfAbandoned);
         var byTenant = new HashMap<String, Map<UUID, StepId>>();
         running.forEach((attemptId, call) ->
                 byTenant.computeIfAbsent(call.tenant(), _ -> new HashMap<>()).put(attemptId, call.step()));
         byTenant.forEach((id, steps) ->
                 threads.start(id, () -> tenant.run(id, () -> inTransaction(() -> attempts.renew(steps)))));
+    }
+
+    /// The thread of an abandoned call may never return, and the step's compensation would wait for it forever.
+    private void endIfAbandoned(UUID attemptId, Call call) {
+        if (call.isAbandoned()) {
+            running.remove(attemptId);
+            Thread.startVirtualThread(() ->
+                    tenant.run(call.tenant(), () -> inTransaction(() -> attempts.end(call.step(), attemptId))));
+        }
     }
 
     /// Only logs a failure, because a lease then ends by itself, or is renewed at the next try.

@@ -77,7 +77,8 @@ public class SagaSteps {
     public <R> void executeOnce(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
         var id = StepId.ofCurrent(sagaId, step);
-        execute(replyTopic, id, replies, () -> id.isCompensatable() ? rollbacks.run(id, action) : action.get());
+        Runnable work = () -> stored.reply(id, replyTopic, action.get());
+        execute(replyTopic, id, replies, id.isCompensatable() ? () -> rollbacks.run(id, work) : work);
     }
 
     /// Compensates a step once, and sends the reply on every call. If the step was never tried, it is blocked
@@ -116,7 +117,12 @@ public class SagaSteps {
     public <R> void compensate(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Function<StepOutcome<R>, ? extends R> undo) {
         var id = StepId.ofCurrent(sagaId, step);
-        execute(replyTopic, id.compensation(), replies, () -> undo.apply(settle(id, replies)));
+        var compensation = id.compensation();
+        execute(
+                replyTopic,
+                compensation,
+                replies,
+                () -> stored.reply(compensation, replyTopic, undo.apply(settle(id, replies))));
     }
 
     /// Calls [#call(String, UUID, String, Class, Function, Function)] for a step that stores only its reply.
@@ -223,9 +229,9 @@ public class SagaSteps {
         return restore(sagaId, id.compensation().name(), replyId, reply);
     }
 
-    private <R> void execute(String replyTopic, StepId step, Class<R> replies, Supplier<? extends R> action) {
+    private void execute(String replyTopic, StepId step, Class<?> replies, Runnable firstTime) {
         if (stored.claim(step, replyTopic)) {
-            stored.reply(step, replyTopic, action.get());
+            firstTime.run();
         } else {
             stored.resend(step, replyTopic, replies);
         }

@@ -25,6 +25,8 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -181,17 +183,55 @@ class SagaStepsIT {
         assertThat(undone).containsExactly(new Booked(1));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "string_data_right_truncation, Unknown",
+        "unique_violation, Unknown",
+        "undefined_table, Unknown",
+        "query_canceled, Unknown",
+        "idle_in_transaction_session_timeout, Unknown",
+        "serialization_failure, NeverTried",
+        "deadlock_detected, NeverTried",
+        "lock_not_available, NeverTried",
+        "disk_full, NeverTried",
+        "read_only_sql_transaction, NeverTried"
+    })
+    void onlyAnOutageOrAConflictOfTheStepsOwnDatabaseCountsAsNeverTried(String error, String outcome) {
+        fail(() -> raise(DATABASE, error));
+
+        assertThat(outcome().toString()).startsWith(outcome);
+    }
+
     @Test
-    void aFailureOfTheStepsOwnDatabaseCountsAsNeverTried() {
-        fail(() -> JdbcClient.create(DATABASE).sql("SELECT 1 / 0").query().singleValue());
+    void aLostConnectionCountsAsNeverTried() {
+        fail(() -> JdbcClient.create(DATABASE)
+                .sql("SELECT pg_terminate_backend(pg_backend_pid())")
+                .query()
+                .singleValue());
 
         assertThat(outcome()).isEqualTo(new StepOutcome.NeverTried<>());
     }
 
     @Test
+    void aCommitThatIsRefusedLeavesTheOutcomeUnknown() {
+        fail(() -> JdbcClient.create(DATABASE).sql("""
+            CREATE TEMPORARY TABLE room (number int UNIQUE DEFERRABLE INITIALLY DEFERRED);
+            INSERT INTO room VALUES (1), (1)\
+            """).update());
+
+        assertThat(outcome()).isInstanceOf(StepOutcome.Unknown.class);
+    }
+
+    private static void raise(DataSource database, String error) {
+        JdbcClient.create(database)
+                .sql("DO $$ BEGIN RAISE %s; END $$".formatted(error))
+                .update();
+    }
+
+    @Test
     void aFailureOfAnotherDatabaseLeavesTheOutcomeUnknown() {
         var other = new DriverManagerDataSource(TestDatabase.jdbcUrl("sagas"), "sagas", "sagas");
-        fail(() -> JdbcClient.create(other).sql("SELECT 1 / 0").query().singleValue());
+        fail(() -> raise(other, "deadlock_detected"));
 
         assertThat(outcome()).isInstanceOf(StepOutcome.Unknown.class);
     }

@@ -3,12 +3,14 @@ package io.highwater.saga.engine;
 import io.highwater.saga.engine.Decision.Command;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.SagaState.Awaiting;
+import io.highwater.saga.engine.SagaState.Sent;
 import io.highwater.saga.engine.SagaState.Withdrawn;
 import io.highwater.saga.engine.TimelineEntry.What;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
@@ -37,6 +39,7 @@ final class DecisionBuilder<D> {
     private final Instant startedAt;
     private Instant expiresAt;
     private final List<Withdrawn> withdrawn;
+    private final Map<String, Sent> unanswered = new LinkedHashMap<>();
 
     DecisionBuilder(SagaDefinition<D> definition, Copier<D> copier, Saga<D> saga, SagaState state, Instant now) {
         this.definition = definition;
@@ -51,6 +54,7 @@ final class DecisionBuilder<D> {
         this.startedAt = state.startedAt();
         this.expiresAt = state.expiresAt();
         this.withdrawn = new ArrayList<>(state.withdrawn());
+        state.unanswered().forEach(sent -> unanswered.put(sent.name(), sent));
     }
 
     SagaDefinition<D> definition() {
@@ -230,10 +234,37 @@ final class DecisionBuilder<D> {
         expiresAt = from.plus(definition.timing().deadline());
     }
 
+    /// Restarts the deadline after a time in a participant's queue, unless the deadline is strict.
+    void extendDeadline(Instant queuedUntil) {
+        var timing = definition.timing();
+        if (!timing.isDeadlineStrict() && queuedUntil.plus(timing.deadline()).isAfter(expiresAt)) {
+            restartDeadline(queuedUntil);
+        }
+    }
+
+    /// @param isResend whether the command keeps its place in the queue, where its first record may still be
     /// @throws RuntimeException if the command cannot be sent, so that only its own step fails
-    void send(Command command) {
+    void send(Command command, boolean isResend) {
         copier.requireSendable(command);
         commands.add(command);
+        var sent = new Sent(command.leg(), command.step(), command.topic(), now, null);
+        track(isResend ? unanswered.getOrDefault(sent.name(), sent).behind(null) : sent);
+    }
+
+    Optional<Sent> sent(Awaiting awaited) {
+        return Optional.ofNullable(unanswered.get(Sent.nameOf(awaited.leg(), awaited.step())));
+    }
+
+    void track(Sent sent) {
+        unanswered.put(sent.name(), sent);
+    }
+
+    /// Notes the reply to a command. One that was queued has left the queue only now.
+    void markAnswered(Awaiting awaited) {
+        var sent = unanswered.remove(Sent.nameOf(awaited.leg(), awaited.step()));
+        if (sent != null && sent.ahead() != null) {
+            extendDeadline(now);
+        }
     }
 
     /// Tells the participant to block a command that may be under way, and watches for its reply.
@@ -268,7 +299,15 @@ final class DecisionBuilder<D> {
 
     Moved moved() {
         return new Moved(
-                new SagaState(steps.toStates(), awaited(), suspended, failure, startedAt, expiresAt, withdrawn),
+                new SagaState(
+                        steps.toStates(),
+                        awaited(),
+                        suspended,
+                        failure,
+                        startedAt,
+                        expiresAt,
+                        withdrawn,
+                        List.copyOf(unanswered.values())),
                 commands,
                 timeline,
                 sagaChanged ? saga : null,

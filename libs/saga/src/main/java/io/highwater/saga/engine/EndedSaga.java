@@ -22,11 +22,13 @@ public final class EndedSaga {
     /// @param definition null if this instance lacks it
     public static Moved on(
             @Nullable SagaDefinition<?> definition, UUID sagaId, SagaState state, SagaEvent event, Instant now) {
-        return event instanceof SagaEvent.Replied reply
-                ? new WithdrawnCommands(state, now)
-                        .replied(definition, sagaId, reply)
-                        .orElseGet(() -> on(state, event, now))
-                : on(state, event, now);
+        if (!(event instanceof SagaEvent.Replied reply)) {
+            return on(state, event, now);
+        }
+        var answered = QueuedCommands.afterLateReply(definition, sagaId, state, reply);
+        return new WithdrawnCommands(answered, now)
+                .replied(definition, sagaId, reply)
+                .orElseGet(() -> on(answered, event, now));
     }
 
     /// Resolves a skipped step that has run after all, and refuses every other operation.

@@ -1,6 +1,7 @@
 package io.highwater.saga.engine;
 
 import io.highwater.saga.engine.internal.ElementName;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -193,6 +195,21 @@ public final class SagaDefinition<D> {
     /// Returns the command topic of a step's leg, or empty if that leg sends no command.
     public Optional<String> topicOf(Leg leg, String step) {
         return findExchange(leg, step).map(Exchange::topic);
+    }
+
+    /// Returns the topics of the commands, each with the shortest time for which one of them awaits its reply.
+    public Map<String, Duration> shortestTimeouts() {
+        var timeouts = new HashMap<String, Duration>();
+        for (var leg : Leg.values()) {
+            for (var step : steps) {
+                topicOf(leg, step.name())
+                        .ifPresent(topic -> timeouts.merge(
+                                topic,
+                                retryPolicy(leg, step.name()).first(),
+                                BinaryOperator.minBy(Duration::compareTo)));
+            }
+        }
+        return timeouts;
     }
 
     private Optional<Exchange<D>> findExchange(Leg leg, String step) {

@@ -5,16 +5,19 @@ import io.highwater.saga.engine.SagaState.StepState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The state machine that moves sagas through their [SagaDefinition]. It is pure: the same saga, state, event and time
-/// give the same decision. Pass a decision's [Moved#state] and [Moved#sagaAfter] to the next call.
+/// The state machine that moves sagas through their [SagaDefinition]. It is pure: the same saga, state, event, time and
+/// progress of the participants give the same decision. Pass a decision's [Moved#state] and
+/// [Moved#sagaAfter] to the next call.
 ///
 /// Thread-safety: stateless.
 public final class SagaMachine<D> {
     private final SagaDefinition<D> definition;
     private final Copier<D> copier;
+    private final ParticipantProgress progress;
 
     /// Creates a state machine that makes no copies, so no function may modify the data or a reply.
     public SagaMachine(SagaDefinition<D> definition) {
@@ -22,8 +25,20 @@ public final class SagaMachine<D> {
     }
 
     public SagaMachine(SagaDefinition<D> definition, Copier<D> copier) {
+        this(definition, copier, ParticipantProgress.NONE);
+    }
+
+    private SagaMachine(SagaDefinition<D> definition, Copier<D> copier, ParticipantProgress progress) {
         this.definition = definition;
         this.copier = copier;
+        this.progress = progress;
+    }
+
+    /// Returns a state machine that tells a queue from a failure. It asks only when a timer is about to
+    /// fire, or half of
+    /// the deadline has passed.
+    public SagaMachine<D> with(ParticipantProgress participants) {
+        return new SagaMachine<>(definition, copier, participants);
     }
 
     public SagaDefinition<D> definition() {
@@ -34,9 +49,7 @@ public final class SagaMachine<D> {
     ///
     /// @throws IllegalArgumentException if the list of a [ForEach] is too long
     public Moved start(Saga<D> saga, Instant now) {
-        var decision = new DecisionBuilder<>(definition, copier, saga, initial(now, now), now);
-        new SagaEventHandler<>(decision).begin();
-        return decision.moved();
+        return handle(saga, initial(now, now), now, SagaEventHandler::begin);
     }
 
     /// Applies one event. An event that does not fit the state is only recorded in the timeline. If a reply's
@@ -47,20 +60,29 @@ public final class SagaMachine<D> {
         if (state.hasEnded()) {
             return EndedSaga.on(definition, saga.id(), state, event, now);
         }
-        var late = event instanceof SagaEvent.Replied reply
-                ? new WithdrawnCommands(state, now).replied(definition, saga.id(), reply)
-                : Optional.<Moved>empty();
-        if (late.isPresent()) {
-            return late.get();
-        }
+        return switch (event) {
+            case SagaEvent.Replied reply -> {
+                var answered = QueuedCommands.afterLateReply(definition, saga.id(), state, reply);
+                yield new WithdrawnCommands(answered, now)
+                        .replied(definition, saga.id(), reply)
+                        .orElseGet(() -> replied(saga, answered, reply, now));
+            }
+            case SagaEvent.DeadlinePassed _ -> passDeadlines(saga, state, now, now);
+            case SagaEvent.CancelRequested request -> handle(saga, state, now, it -> it.cancelRequested(request));
+            case SagaEvent.StartedAgain _ -> handle(saga, state, now, SagaEventHandler::startedAgain);
+        };
+    }
+
+    private Moved replied(Saga<D> saga, SagaState state, SagaEvent.Replied reply, Instant now) {
         var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
-        var handler = new SagaEventHandler<>(decision);
-        switch (event) {
-            case SagaEvent.Replied reply -> handler.replied(reply);
-            case SagaEvent.DeadlinePassed _ -> handler.deadlinesPassed(now);
-            case SagaEvent.CancelRequested request -> handler.cancelRequested(request);
-            case SagaEvent.StartedAgain _ -> handler.startedAgain();
-        }
+        new QueuedCommands<>(decision, progress).beforeReply();
+        new SagaEventHandler<>(decision).replied(reply);
+        return decision.moved();
+    }
+
+    private Moved handle(Saga<D> saga, SagaState state, Instant now, Consumer<SagaEventHandler<D>> event) {
+        var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
+        event.accept(new SagaEventHandler<>(decision));
         return decision.moved();
     }
 
@@ -68,8 +90,17 @@ public final class SagaMachine<D> {
     /// messages only up to that time.
     public Moved passDeadlines(Saga<D> saga, SagaState state, Instant upTo, Instant now) {
         var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
+        new QueuedCommands<>(decision, progress).postpone(awaited -> awaited.isDue(upTo));
         new SagaEventHandler<>(decision).deadlinesPassed(upTo);
         return decision.moved();
+    }
+
+    /// Returns the state with its timers as the participants' queues have postponed them by now. The stored state
+    /// learns of that only when a timer is about to fire.
+    public SagaState withQueues(Saga<D> saga, SagaState state, Instant now) {
+        var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
+        new QueuedCommands<>(decision, progress).postpone(_ -> true);
+        return decision.moved().state();
     }
 
     /// Returns the code of the [Local] step that is due, if any. The caller runs it instead of applying a
@@ -164,6 +195,6 @@ public final class SagaMachine<D> {
                 .map(step -> new StepState(step.name(), StepStatus.PENDING))
                 .toList();
         var expiresAt = now.plus(definition.timing().deadline());
-        return new SagaState(steps, List.of(), false, Failure.NONE, startedAt, expiresAt, List.of());
+        return new SagaState(steps, List.of(), false, Failure.NONE, startedAt, expiresAt, List.of(), List.of());
     }
 }

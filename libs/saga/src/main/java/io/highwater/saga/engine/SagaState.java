@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// @param failure why the saga compensates, or [Failure#NONE]
 /// @param expiresAt the saga's deadline, at which it compensates unless the pivot is sent
 /// @param withdrawn the commands that were under way when an operator skipped their step
+/// @param unanswered the commands that were sent and have no reply yet, whether or not they are still awaited
 public record SagaState(
         List<StepState> steps,
         List<Awaiting> awaiting,
@@ -41,8 +42,10 @@ public record SagaState(
         Failure failure,
         Instant startedAt,
         Instant expiresAt,
-        List<Withdrawn> withdrawn) {
+        List<Withdrawn> withdrawn,
+        List<Sent> unanswered) {
     public SagaState {
+        unanswered = List.copyOf(unanswered);
         withdrawn = List.copyOf(withdrawn);
         steps = List.copyOf(steps);
         awaiting = List.copyOf(awaiting);
@@ -76,6 +79,28 @@ public record SagaState(
     ///
     /// @param hasRun whether the participant has reported success nevertheless, which an operator must resolve
     public record Withdrawn(Leg leg, String step, boolean hasRun) {}
+
+    /// A command's place in the queue of its participant.
+    ///
+    /// @param at when it was first sent
+    /// @param ahead the answer to an earlier command from which its present attempt is timed; null if there is none
+    public record Sent(Leg leg, String step, String topic, Instant at, ParticipantProgress.@Nullable Answer ahead) {
+        public boolean isFor(Awaiting awaited) {
+            return leg == awaited.leg() && step.equals(awaited.step());
+        }
+
+        Sent behind(ParticipantProgress.@Nullable Answer answer) {
+            return new Sent(leg, step, topic, at, answer);
+        }
+
+        String name() {
+            return nameOf(leg, step);
+        }
+
+        static String nameOf(Leg leg, String step) {
+            return leg + " " + step;
+        }
+    }
 
     /// Whether no step is left. The [#status] is still `NEEDS_OPERATOR` while a skipped step [has run][#ranAfterSkip].
     public boolean hasEnded() {
@@ -138,6 +163,19 @@ public record SagaState(
         return suspended ? Optional.empty() : Optional.ofNullable(earliest);
     }
 
+    /// Returns the command of an awaited step, or empty if none is under way.
+    public Optional<Sent> sent(Awaiting awaited) {
+        return unanswered.stream().filter(it -> it.isFor(awaited)).findFirst();
+    }
+
+    /// Returns the commands that have been answered since an earlier state of this saga.
+    public List<Sent> answeredSince(SagaState earlier) {
+        var open = unanswered.stream().map(Sent::name).collect(Collectors.toSet());
+        return earlier.unanswered.stream()
+                .filter(it -> !open.contains(it.name()))
+                .toList();
+    }
+
     /// Returns the ids of the awaited commands, which their replies carry as the causation id.
     public Set<UUID> awaitedCommands(UUID sagaId) {
         return awaiting.stream()
@@ -158,6 +196,11 @@ public record SagaState(
     }
 
     SagaState withWithdrawn(List<Withdrawn> commands) {
-        return new SagaState(steps, awaiting, suspended, failure, startedAt, expiresAt, commands);
+        return new SagaState(steps, awaiting, suspended, failure, startedAt, expiresAt, commands, unanswered);
+    }
+
+    SagaState without(Sent answered) {
+        var rest = unanswered.stream().filter(it -> !it.equals(answered)).toList();
+        return new SagaState(steps, awaiting, suspended, failure, startedAt, expiresAt, withdrawn, rest);
     }
 }

@@ -130,7 +130,7 @@ final class StepDispatcher<D> {
     }
 
     private void send(Awaiting awaited) {
-        decision.send(command(awaited.leg(), awaited.step()));
+        decision.send(command(awaited.leg(), awaited.step()), awaited.attempt() > 1);
         decision.await(awaited);
         decision.note(
                 awaited.attempt() == 1 ? What.COMMAND_SENT : What.COMMAND_SENT_AGAIN,

@@ -66,6 +66,7 @@ final class StepSequencer<D> {
 
     /// @param message the success or a refusal of a command or a wait
     void answered(Awaiting awaited, Object message) {
+        decision.markAnswered(awaited);
         var replies = definition.replies(awaited.leg(), awaited.step());
         definition
                 .element(awaited.step())

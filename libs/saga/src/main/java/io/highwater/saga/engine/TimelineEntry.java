@@ -18,6 +18,8 @@ public record TimelineEntry(Instant at, What what, String actor, String step, St
         COMMAND_SENT,
         COMMAND_SENT_AGAIN,
         COMMAND_HELD,
+        /// A command waits behind others that its participant is answering, so it does not time out.
+        COMMAND_QUEUED,
         STEP_SUCCEEDED,
         STEP_REFUSED,
         STEP_COMPENSATED,

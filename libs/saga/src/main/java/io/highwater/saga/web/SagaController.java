@@ -124,7 +124,7 @@ class SagaController extends OperatorController {
     private SagaResource resourceOf(UUID sagaId) {
         var saga = views.get(sagaId).orElseThrow(() -> unknown(sagaId));
         return SagaResource.of(
-                saga,
+                saga.with(sagas.stateOf(saga), saga.updatedAt()),
                 sagas.definitionOf(saga).orElse(null),
                 List.copyOf(sagas.signalsOf(saga).keySet()),
                 sagas.actionsOf(saga),

@@ -2,6 +2,7 @@ package io.highwater.saga.web;
 
 import io.highwater.outbox.internal.message.PayloadReader;
 import io.highwater.outbox.internal.tenant.Tenancy;
+import io.highwater.outbox.internal.transaction.RepeatedTransactions;
 import io.highwater.outbox.schema.SetupException;
 import io.highwater.saga.SagaAutoConfiguration;
 import io.highwater.saga.SagaSettings;
@@ -67,7 +68,7 @@ public final class SagaEndpointsAutoConfiguration {
                     payloads,
                     settings.businessKeyName(),
                     tenancy,
-                    new TransactionTemplate(transactionManager),
+                    new RepeatedTransactions(new TransactionTemplate(transactionManager)),
                     clock.getIfUnique(Clock::systemUTC));
         }
 

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.highwater.saga.engine.Leg;
 import io.highwater.saga.engine.Operation;
+import io.highwater.saga.engine.ParticipantProgress.Answer;
 import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.engine.SagaState;
 import io.highwater.saga.engine.SagaState.StepState;
 import io.highwater.saga.engine.SagaState.Withdrawn;
 import io.highwater.saga.engine.SagaStatus;
@@ -57,8 +59,16 @@ record SagaResource(
     /// An awaited command, and how often it was sent.
     ///
     /// @param topic the command's topic; absent for a wait, a local step, or a version that is not defined
+    /// @param behind the earlier command of that topic that was answered last; absent unless this one
+    /// has had to wait
     record AwaitingResource(
-            String step, String leg, int attempt, @Nullable String topic) {}
+            String step,
+            String leg,
+            int attempt,
+            @Nullable String topic,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Answer behind) {}
 
     /// One step's kind and progress.
     ///
@@ -86,7 +96,11 @@ record SagaResource(
         var state = saga.state();
         var awaited = state.openByUrgency().stream()
                 .map(it -> new AwaitingResource(
-                        it.step(), it.leg().name(), it.attempt(), topic(definition, it.leg(), it.step())))
+                        it.step(),
+                        it.leg().name(),
+                        it.attempt(),
+                        topic(definition, it.leg(), it.step()),
+                        state.sent(it).map(SagaState.Sent::ahead).orElse(null)))
                 .toList();
         var steps = state.steps().stream()
                 .filter(step -> rangeOf(step, saga).isEmpty())

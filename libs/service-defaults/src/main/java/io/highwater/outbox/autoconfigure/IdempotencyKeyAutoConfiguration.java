@@ -9,6 +9,7 @@ import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.outbox.internal.tenant.CurrentTenant;
 import io.highwater.outbox.internal.tenant.DatabaseSetup;
 import io.highwater.outbox.internal.testing.SchemaSetup;
+import io.highwater.outbox.internal.transaction.RepeatedTransactions;
 import io.highwater.outbox.web.internal.idempotency.IdempotencyKeyResolver;
 import io.highwater.outbox.web.internal.idempotency.IdempotencyKeyStore;
 import java.time.Clock;
@@ -57,7 +58,10 @@ public final class IdempotencyKeyAutoConfiguration {
     IdempotencyKeyStore highwaterIdempotencyKeys(
             DataSource dataSource, Tables tables, PlatformTransactionManager transactions, JsonMapper json) {
         return new IdempotencyKeyStore(
-                JdbcClient.create(dataSource), tables, new TransactionTemplate(transactions), json);
+                JdbcClient.create(dataSource),
+                tables,
+                new RepeatedTransactions(new TransactionTemplate(transactions)),
+                json);
     }
 
     @Bean

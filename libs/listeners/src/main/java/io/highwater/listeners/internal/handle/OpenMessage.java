@@ -2,6 +2,7 @@ package io.highwater.listeners.internal.handle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.listeners.internal.transaction.HandlerTimeout;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.consume.InboxEntry;
 import java.util.Optional;
@@ -20,6 +21,8 @@ public final class OpenMessage implements InboxEntry {
     private final String consumer;
     private final Envelope envelope;
     private final @Nullable Commit commit;
+    private final HandlerTimeout timeout;
+    private final Thread thread = Thread.currentThread();
     private boolean isCommitted;
 
     /// The transaction that follows a handler without one.
@@ -30,10 +33,11 @@ public final class OpenMessage implements InboxEntry {
 
     /// @param consumer the group, and the tenant if there is one
     /// @param commit null if the handler runs in the transaction of the inbox row
-    OpenMessage(String consumer, Envelope envelope, @Nullable Commit commit) {
+    OpenMessage(String consumer, Envelope envelope, @Nullable Commit commit, HandlerTimeout timeout) {
         this.consumer = consumer;
         this.envelope = envelope;
         this.commit = commit;
+        this.timeout = timeout;
     }
 
     /// Returns empty outside a typed listener, and in a method that takes a list.
@@ -82,6 +86,11 @@ public final class OpenMessage implements InboxEntry {
     /// Whether the handler runs in the transaction of the inbox row, and so holds a connection.
     public boolean hasTransaction() {
         return commit == null;
+    }
+
+    /// Whether the handler has ignored its timeout, so that the listener goes on without it. Any thread may ask.
+    public boolean isAbandoned() {
+        return timeout.isAbandoned(thread);
     }
 
     boolean isCommitted() {

@@ -33,7 +33,7 @@ public record OutageProbe(ListenerTransactions transactions, Inbox inbox, Cluste
     public static boolean isUnavailability(RuntimeException thrown) {
         return thrown instanceof SetupException
                 || thrown instanceof TransactionTimedOutException
-                || Failure.of(thrown) == Failure.INFRASTRUCTURE;
+                || (Failure.of(thrown) == Failure.INFRASTRUCTURE && !Failure.isSerializationFailure(thrown));
     }
 
     /// Detects outages that a probe can miss. On a full disk, the probe's row may still fit into an existing page.

@@ -13,6 +13,8 @@ import io.highwater.listeners.internal.transaction.HandlerTransaction;
 import io.highwater.listeners.internal.transaction.SharedTransaction;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.internal.message.CurrentMessage;
+import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.internal.transaction.RepeatedTransactions;
 import io.micrometer.observation.Observation;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,9 +144,9 @@ public record TransactionalHandler(
         try {
             return execute(deliveries, invoker, check);
         } catch (RecordFailure e) {
-            // An error handler that only logs would discard every message of an outage.
+            // An error handler that only logs would discard every message that meets an outage or a rival.
             var errorHandler = invoker.errorHandlerFor(Objects.requireNonNull(e.getCause()))
-                    .filter(any -> !e.isOutage());
+                    .filter(_ -> !e.isOutage() && !Failure.isSerializationFailure(e));
             execute(deliveries, errorHandler.orElseThrow(() -> e), check);
             return false;
         }
@@ -254,7 +256,12 @@ public record TransactionalHandler(
     }
 
     private void callInTransaction(Delivery delivery, Invoker invoker) {
-        new OpenMessage(consumer(), delivery.envelope(), null).during(() -> invoker.invoke(delivery));
+        new OpenMessage(
+                        consumer(),
+                        delivery.envelope(),
+                        null,
+                        context.transactions().timeout())
+                .during(() -> invoker.invoke(delivery));
     }
 
     /// Calls the handler, and then stores the inbox row unless the handler has done so with its own work.
@@ -263,13 +270,15 @@ public record TransactionalHandler(
         var message = new OpenMessage(
                 consumer(),
                 delivery.envelope(),
-                work -> context.transactions()
+                // A conflict repeats only this transaction, and not the handler's calls of other systems.
+                work -> RepeatedTransactions.repeat(() -> context.transactions()
                         .execute(
                                 transaction,
                                 group,
                                 subject,
                                 _ -> work.accept(
-                                        !delivery.once() || context.inbox().accept(group, delivery.envelope()))));
+                                        !delivery.once() || context.inbox().accept(group, delivery.envelope())))),
+                context.transactions().timeout());
         try {
             context.transactions().timeout().run(group, subject, () -> message.during(() -> invoker.invoke(delivery)));
         } catch (RuntimeException e) {

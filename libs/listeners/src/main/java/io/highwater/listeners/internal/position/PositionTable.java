@@ -3,6 +3,7 @@ package io.highwater.listeners.internal.position;
 import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.internal.tenant.TenantDatabase;
+import io.highwater.outbox.internal.transaction.RepeatedTransactions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// Reads and writes the table `inbox_position`, which holds a copy of the groups' offsets, and
@@ -25,7 +27,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// Thread-safety: any thread.
 public final class PositionTable {
     private final JdbcClient jdbc;
-    private final TransactionTemplate transactions;
+    private final TransactionOperations transactions;
     private final Tables tables;
     private final Tenancy tenancy;
 
@@ -33,7 +35,7 @@ public final class PositionTable {
         this.tenancy = tenancy;
         this.jdbc = JdbcClient.create(database);
         // The application's connection pool may have auto-commit disabled.
-        this.transactions = new TransactionTemplate(new JdbcTransactionManager(database));
+        this.transactions = new RepeatedTransactions(new TransactionTemplate(new JdbcTransactionManager(database)));
         this.tables = tables;
     }
 

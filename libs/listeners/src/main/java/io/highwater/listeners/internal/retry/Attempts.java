@@ -1,6 +1,7 @@
 package io.highwater.listeners.internal.retry;
 
 import io.highwater.listeners.internal.transaction.HandlerTimeoutException;
+import io.highwater.outbox.internal.outage.Failure;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -83,7 +84,7 @@ public final class Attempts {
         if (cause instanceof NackException nack) {
             return Optional.of(new Wait(nack.sleep(), false));
         }
-        if (hasConcurrentKeys && Causes.isConflict(cause) && policy.isRetryable(cause) && conflicts < FREE_CONFLICTS) {
+        if (isFreeConflict(cause) && conflicts < FREE_CONFLICTS) {
             conflicts++;
             return waitFor(conflictBackOff, true);
         }
@@ -92,6 +93,12 @@ public final class Attempts {
         return used < policy.attemptsAfter(cause) && timeouts < MAX_TIMEOUTS
                 ? waitFor(backOff, false)
                 : Optional.empty();
+    }
+
+    /// A serialization failure can come from the libraries' own tables, whatever the handler does.
+    private boolean isFreeConflict(Throwable cause) {
+        return Failure.isSerializationFailure(cause)
+                || (hasConcurrentKeys && Causes.isConflict(cause) && policy.isRetryable(cause));
     }
 
     private Optional<Wait> inOutage(RecordFailure failure, boolean isAlone, long nowNs) {

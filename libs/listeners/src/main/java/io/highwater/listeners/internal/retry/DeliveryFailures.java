@@ -32,23 +32,34 @@ public final class DeliveryFailures {
     private final FailureLogger logger;
     private final String application;
     private final Consumer<String> prepareTopic;
+    private final ResentCommands resends;
 
     /// @param policy the application's policy, which untyped listeners follow
     /// @param meters the registry for the counter `highwater.consumer.dead.letters`, tagged by topic
     /// @param prepareTopic called with the topic of each dead letter, before it is sent
     public DeliveryFailures(
-            RetryPolicy policy, MeterRegistry meters, String application, Consumer<String> prepareTopic) {
+            RetryPolicy policy,
+            MeterRegistry meters,
+            String application,
+            Consumer<String> prepareTopic,
+            ResentCommands resends) {
         this.policy = policy;
         this.logger = new FailureLogger(meters);
         this.application = application;
         this.prepareTopic = prepareTopic;
+        this.resends = resends;
     }
 
     /// Creates the reporter for one consumer of a typed listener.
     public FailureReporter reporter(
             KafkaOperations<?, ?> deadLetters, OutageLog database, String group, String listener) {
         return new FailureReporter(
-                new DeadLetterRecoverer(deadLetters, application, prepareTopic), logger, database, group, listener);
+                new DeadLetterRecoverer(deadLetters, application, prepareTopic),
+                resends,
+                logger,
+                database,
+                group,
+                listener);
     }
 
     /// Creates spring-kafka's own error handler with the application's retry policy. Its retries block the consumer.

@@ -63,6 +63,18 @@ final class FailureLogger {
                         reason(causeOf(thrown)));
     }
 
+    void failedAgain(ConsumerRecord<?, ?> message, Exception thrown) {
+        LOG.atWarn()
+                .addKeyValue("record", RecordFailure.position(message))
+                .addKeyValue("error", reason(causeOf(thrown)))
+                .log(
+                        "a resent command already waits in {}{}: {} failed with {}",
+                        message.topic(),
+                        DeadLetterTopics.SUFFIX,
+                        RecordFailure.position(message),
+                        reason(causeOf(thrown)));
+    }
+
     void recoveryFailed(ConsumerRecord<?, ?> message, @Nullable Exception original, Exception failure) {
         LOG.atWarn()
                 .addKeyValue("record", RecordFailure.position(message))

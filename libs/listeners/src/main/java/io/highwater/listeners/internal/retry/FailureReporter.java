@@ -10,6 +10,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /// Thread-safety: any thread.
 public final class FailureReporter {
     private final DeadLetterRecoverer recoverer;
+    private final ResentCommands resends;
     private final FailureLogger logger;
     private final OutageLog database;
     private final OutageLog otherServers;
@@ -17,8 +18,14 @@ public final class FailureReporter {
     private final String listener;
 
     FailureReporter(
-            DeadLetterRecoverer recoverer, FailureLogger logger, OutageLog database, String group, String listener) {
+            DeadLetterRecoverer recoverer,
+            ResentCommands resends,
+            FailureLogger logger,
+            OutageLog database,
+            String group,
+            String listener) {
         this.recoverer = recoverer;
+        this.resends = resends;
         this.group = group;
         this.listener = listener;
         this.logger = logger;
@@ -64,8 +71,13 @@ public final class FailureReporter {
         logger.failedDelivery(record, failure, attempt);
     }
 
-    /// Blocks until the broker has acknowledged the dead letter, and returns false if it has not.
-    public boolean publishDeadLetter(ConsumerRecord<?, ?> record, RecordFailure failure, int attempts) {
+    /// Blocks until the broker has acknowledged the dead letter, and returns false if it has not. A saga's resends of
+    /// one command share the dead letter of the first.
+    public boolean publishDeadLetter(ConsumerRecord<byte[], byte[]> record, RecordFailure failure, int attempts) {
+        if (resends.hasLetter(group, record)) {
+            logger.failedAgain(record, failure);
+            return true;
+        }
         try {
             recoverer.accept(record, null, new DeadLetterRecoverer.ListenerFailure(group, listener, attempts, failure));
         } catch (RuntimeException e) {

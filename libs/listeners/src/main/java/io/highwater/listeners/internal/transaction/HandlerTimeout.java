@@ -104,6 +104,10 @@ public final class HandlerTimeout {
         return Optional.ofNullable(runs.get(thread)).flatMap(Run::abandonIfStuck);
     }
 
+    public boolean isAbandoned(Thread thread) {
+        return abandoned.containsKey(thread);
+    }
+
     /// Describes the handlers that have used a tenth of the timeout.
     public List<String> slow() {
         return active().filter(run -> run.hasTaken(limit.dividedBy(10)))

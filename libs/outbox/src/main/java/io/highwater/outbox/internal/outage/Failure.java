@@ -4,8 +4,10 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessResourceFailureException;
@@ -57,6 +59,13 @@ public enum Failure {
             }
         }
         return DEFECT;
+    }
+
+    /// Whether PostgreSQL has ended a transaction only because of a concurrent one, as it does above `READ COMMITTED`.
+    /// That says nothing about the work, and a repetition of the whole transaction usually succeeds.
+    public static boolean isSerializationFailure(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof SQLException sql && "40001".equals(sql.getSQLState()));
     }
 
     /// Returns only the first line of the root cause, because PostgreSQL quotes the row in later lines.

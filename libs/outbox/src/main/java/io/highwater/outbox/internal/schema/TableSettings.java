@@ -22,8 +22,9 @@ public record TableSettings(
     ///     outbox_scheduled_message and outbox_scheduled_action.
     /// @param inbox Name of the table inbox_message. With the suffixes _position, _replay and _progress, it also
     ///     names inbox_position, inbox_replay and inbox_progress.
-    /// @param sagas Name of the table saga_instance. With the suffixes _input, _route and _element, it also names
-    ///     saga_input, saga_route and saga_element.
+    /// @param sagas Name of the table saga_instance. With the suffixes _input, _route, _element, _answer
+    /// and _queued,
+    ///     it also names saga_input, saga_route, saga_element, saga_answer and saga_queued.
     /// @param sagaLog Name of the table saga_log.
     /// @param sagaSteps Name of the table saga_step.
     public record Names(
@@ -51,7 +52,9 @@ public record TableSettings(
                         Map.entry("saga_step", tables.sagaSteps()),
                         Map.entry("saga_input", beside(tables.sagas(), "_input")),
                         Map.entry("saga_route", beside(tables.sagas(), "_route")),
-                        Map.entry("saga_element", beside(tables.sagas(), "_element"))),
+                        Map.entry("saga_element", beside(tables.sagas(), "_element")),
+                        Map.entry("saga_answer", beside(tables.sagas(), "_answer")),
+                        Map.entry("saga_queued", beside(tables.sagas(), "_queued"))),
                 tenant);
     }
 

@@ -34,6 +34,8 @@ public final class Tables {
             "saga_input",
             "saga_route",
             "saga_element",
+            "saga_answer",
+            "saga_queued",
             "saga_step",
             "idempotency_key");
 

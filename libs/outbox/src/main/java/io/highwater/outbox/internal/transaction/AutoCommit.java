@@ -14,18 +14,19 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// Commits statements that run outside a transaction, even if the pool has auto-commit off. It begins no transaction,
-/// so the callback may begin one with any transaction manager, or run inside one.
+/// so the callback may begin one with any transaction manager, or run inside one. Outside one, the callback is
+/// [repeated][RepeatedTransactions] after a serialization failure.
 ///
 /// Thread-safety: any thread.
 public final class AutoCommit implements TransactionOperations {
     private final JdbcTemplate jdbc;
-    private final TransactionTemplate oneConnection;
+    private final TransactionOperations oneConnection;
 
     public AutoCommit(DataSource database) {
         this.jdbc = new JdbcTemplate(database);
-        this.oneConnection = new TransactionTemplate(
+        this.oneConnection = new RepeatedTransactions(new TransactionTemplate(
                 new DataSourceTransactionManager(database),
-                new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_SUPPORTS));
+                new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_SUPPORTS)));
     }
 
     @Override

@@ -27,6 +27,7 @@ public record DeadlineProcessor(
         SagaStore store,
         SagaInputQueue inputQueue,
         SagaExecutor executor,
+        QueueMonitor queues,
         RollbackRecorder failures,
         SagaTracing trace,
         TransactionOperations transactions,
@@ -70,9 +71,11 @@ public record DeadlineProcessor(
     }
 
     private void passDeadlines(StoredSaga saga, Instant upTo) {
-        trace.continueTrace(
-                saga,
-                "saga deadline",
-                () -> executor.store(saga, executor.running(saga).passDeadlines(upTo)));
+        trace.continueTrace(saga, "saga deadline", () -> {
+            var running = executor.running(saga);
+            var stored = executor.store(saga, running.passDeadlines(upTo));
+            var isStrict = running.machine().definition().timing().isDeadlineStrict();
+            queues.hideIfQueued(stored, running.deadline().filter(_ -> isStrict), running.now());
+        });
     }
 }

@@ -45,6 +45,7 @@ public final class SagaExecutor {
     private final SagaStore store;
     private final ElementStore elements;
     private final DecisionPublisher publisher;
+    private final SlowAnswers answers;
     private final BiConsumer<UUID, LocalStepKey> localSteps;
     private final Clock clock;
 
@@ -54,12 +55,14 @@ public final class SagaExecutor {
             SagaStore store,
             ElementStore elements,
             DecisionPublisher publisher,
+            SlowAnswers answers,
             BiConsumer<UUID, LocalStepKey> localSteps,
             Clock clock) {
         this.definitions = definitions;
         this.store = store;
         this.elements = elements;
         this.publisher = publisher;
+        this.answers = answers;
         this.localSteps = localSteps;
         this.clock = clock;
     }
@@ -162,6 +165,7 @@ public final class SagaExecutor {
 
     /// Stores and publishes a decision, and returns the updated saga.
     public StoredSaga store(StoredSaga saga, Moved moved) {
+        moved.state().answeredSince(saga.state()).forEach(command -> answers.add(command, now()));
         var changed = moved.changed();
         var before = needsData(saga, moved) ? store.withData(saga) : saga;
         var after = before.with(moved.state(), now());
@@ -212,7 +216,10 @@ public final class SagaExecutor {
         var saga = elements.attachTo(definitions.read(stored, definition), stored);
         requireNoEarlierInput(stored);
         return new Running<>(
-                definitions.machine(definition, saga.data(), stored::fullData), saga, stored.state(), now());
+                definitions.machine(definition, saga.data(), stored::fullData).with(answers),
+                saga,
+                stored.state(),
+                now());
     }
 
     /// Loads the data lazily. It contains the list, so loading it for each element's reply would be quadratic.
@@ -226,7 +233,8 @@ public final class SagaExecutor {
         });
         var saga = elements.attachTo(definitions.withReplies(stored, NOT_LOADED), stored);
         requireNoEarlierInput(stored);
-        return new Running<>(definitions.machine(definition, NOT_LOADED, data::obtain), saga, stored.state(), now());
+        return new Running<>(
+                definitions.machine(definition, NOT_LOADED, data::obtain).with(answers), saga, stored.state(), now());
     }
 
     /// Keeps an input that needs no data or element from overtaking one that is parked because this instance cannot
@@ -250,6 +258,10 @@ public final class SagaExecutor {
 
         public Moved passDeadlines(Instant upTo) {
             return machine.passDeadlines(saga, state, upTo, now);
+        }
+
+        public SagaState withQueues() {
+            return machine.withQueues(saga, state, now);
         }
 
         public Decision operate(Operation operation) {

@@ -47,6 +47,7 @@ public record TimelineLogger(boolean withBusinessKey) {
             case COMMAND_SENT -> command(saga, entry);
             case COMMAND_SENT_AGAIN -> command(saga, entry) + " again";
             case COMMAND_HELD -> command(saga, entry) + " is held until the saga is resumed";
+            case COMMAND_QUEUED -> step + " waits " + entry.detail();
             case STEP_SUCCEEDED -> step + " succeeded" + detail;
             case STEP_REFUSED -> step + " refused" + detail;
             case STEP_COMPENSATED -> step + " compensated" + detail;

@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.function.SingletonSupplier;
 
 /// Runs the code of local steps. Each attempt has its own transaction, so a failure does not roll back the reply that
 /// led to the step, and can be recorded in the saga's timeline.
@@ -70,7 +71,7 @@ public final class LocalStepExecutor {
 
     /// Runs this local step if it is due in the saga. Throws only if a failure cannot be stored.
     public void run(UUID sagaId, LocalStepKey code) {
-        var begun = new ArrayList<LocalStepAttempt>();
+        var begun = new ArrayList<LocalStepAttempt>(); // A conflict repeats the transaction, which then begins another.
         try {
             transactions.executeWithoutResult(transaction -> ifDue(sagaId, code, saga -> {
                 var running = executor.running(saga);
@@ -82,8 +83,8 @@ public final class LocalStepExecutor {
             if (begun.isEmpty()) {
                 failures.wakeUpFailed(sagaId, e);
             } else {
-                begun.getFirst().threw(e);
-                noteFailure(begun.getFirst());
+                begun.getLast().threw(e);
+                noteFailure(begun.getLast());
             }
         } finally {
             begun.forEach(LocalStepAttempt::returned);
@@ -104,9 +105,10 @@ public final class LocalStepExecutor {
     /// Records a failure unless the saga is locked. Any thread may call it, since the attempt's own may hang.
     void noteFailure(LocalStepAttempt attempt) {
         var before = attempt.saga();
+        var isClaimed = SingletonSupplier.of(attempt::markNoted); // The claim must outlast a repeated transaction.
         attempt.unnotedFailure()
                 .ifPresent(thrown -> inTransaction(before.id(), () -> {
-                    if (store.lockedByOther(Address.of(before.id())).isEmpty() && attempt.markNoted()) {
+                    if (store.lockedByOther(Address.of(before.id())).isEmpty() && isClaimed.obtain()) {
                         inputQueue
                                 .open(Address.of(before.id()))
                                 .ifPresent(saga -> trace.continueTrace(saga, SPAN, () -> fail(saga, before, thrown)));

@@ -16,6 +16,7 @@ import io.highwater.saga.internal.data.SagaJson;
 import io.highwater.saga.internal.store.ExactData;
 import io.highwater.saga.internal.store.Version;
 import io.highwater.saga.store.StoredSaga;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -24,8 +25,10 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// Finds the saga definitions of an application by type and version.
 public final class SagaDefinitionRegistry {
@@ -61,6 +64,14 @@ public final class SagaDefinitionRegistry {
         return byType.values().stream()
                 .flatMap(versions -> versions.values().stream())
                 .toList();
+    }
+
+    /// Returns the [shortest timeouts][SagaDefinition#shortestTimeouts] of all definitions.
+    public Map<String, Duration> shortestTimeouts() {
+        return all().stream()
+                .flatMap(it -> it.shortestTimeouts().entrySet().stream())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, Map.Entry::getValue, BinaryOperator.minBy(Duration::compareTo)));
     }
 
     public boolean hasLocalSteps() {

@@ -182,13 +182,14 @@ public final class ParkedInputs {
     }
 
     /// Deletes the inputs parked before this time that still have no saga, or that no definition reads any more.
+    /// A cancellation stays, because the start of its saga may be a dead letter, which can be redriven at any time.
     ///
     /// @return the kind, the type and the saga of each deleted input, for the log
     public List<String> deleteUnclaimed(Instant before) {
         return tables.sql(jdbc, """
             DELETE FROM saga_input WHERE n = ANY (ARRAY(
                 SELECT n FROM %s
-                WHERE parked_at < :before AND s.saga_id IS NULL AND (kind <> 'UNREAD'
+                WHERE parked_at < :before AND s.saga_id IS NULL AND kind <> 'CANCELLATION' AND (kind <> 'UNREAD'
                     OR (saga_type, topic, message_type) NOT IN (SELECT saga_type, topic, message_type FROM saga_route))
                 FOR UPDATE OF i SKIP LOCKED))
             RETURNING concat_ws(' ', kind, nullif(message_type, ''), 'for', nullif(saga_type, ''),
@@ -203,7 +204,7 @@ public final class ParkedInputs {
     /// start resumes them, unless it was in progress when they were parked. They are therefore checked again
     /// whenever their age has doubled. Needs a transaction.
     ///
-    /// @param keep the age at which an input is checked again at the latest
+    /// @param keep the age at which an input that expires is checked again at the latest
     public void deferEarly(Instant before, Instant now, Duration keep) {
         // Lock first, so that a concurrent start either waits for this transaction or is seen by the update.
         var numbers = tables.sql(jdbc, """
@@ -216,7 +217,8 @@ public final class ParkedInputs {
         if (!numbers.isEmpty()) {
             tables.sql(jdbc, """
                 UPDATE saga_input i
-                SET deferred_until = least(:now + (:now - parked_at), parked_at + :keepMs * interval '1 millisecond')
+                SET deferred_until = least(:now + (:now - parked_at),
+                    CASE WHEN kind <> 'CANCELLATION' THEN parked_at + :keepMs * interval '1 millisecond' END)
                 WHERE n = ANY (:numbers) AND NOT EXISTS (SELECT FROM saga_instance s WHERE %s OFFSET 0)\
                 """.formatted(IS_FOR_SAGA))
                     .param("now", SagaColumns.time(now))

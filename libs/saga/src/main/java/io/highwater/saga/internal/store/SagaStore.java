@@ -37,7 +37,8 @@ public final class SagaStore {
                     "io/highwater/saga/schema/3-inputs.sql",
                     "io/highwater/saga/schema/4-early-inputs.sql",
                     "io/highwater/saga/schema/5-elements.sql",
-                    "io/highwater/saga/schema/6-starts.sql"),
+                    "io/highwater/saga/schema/6-starts.sql",
+                    "io/highwater/saga/schema/7-queues.sql"),
             List.of(
                     new Schema.Mark(1, "saga_instance", "saga_id", "business_key", "state", "wake_at", "failed_turns"),
                     new Schema.Mark(1, "saga_log", "n", "saga_id", "at", "what", "actor", "step", "detail"),
@@ -46,7 +47,9 @@ public final class SagaStore {
                     new Schema.Mark(3, "saga_route", "message_type", "seen_at"),
                     new Schema.Mark(4, "saga_input", "deferred_until"),
                     new Schema.Mark(5, "saga_element", "saga_id", "step", "position", "value", "types", "has_reply"),
-                    new Schema.Mark(6, "saga_instance", "start_digest")));
+                    new Schema.Mark(6, "saga_instance", "start_digest"),
+                    new Schema.Mark(7, "saga_answer", "topic", "answered_at", "sent_at"),
+                    new Schema.Mark(7, "saga_queued", "saga_id", "hidden_until")));
 
     private static final String HAS_KEY = "type = :type AND business_key = :key /*[AND tenant = :tenant]*/";
 
@@ -248,30 +251,29 @@ public final class SagaStore {
             """.formatted(limit.toMillis(), sagaId))).update();
     }
 
-    /// Returns those of one database's tenants that have a due saga, or a parked input.
-    public List<String> busyAmong(List<String> tenants, Instant now) {
-        if (!tables.tenant().hasTenants()) {
-            return isIdle(now) ? List.of() : tenants;
-        }
+    /// What a scan of one database has to do.
+    ///
+    /// @param busyTenants those that have a due saga, or a parked input that is not deferred
+    /// @param hasQueues whether a saga is [hidden][QueuedSagas#hide]
+    public record Work(List<String> busyTenants, boolean hasQueues) {}
+
+    /// Finds the work of one database's tenants with one query.
+    public Work workOf(List<String> tenants, Instant now) {
+        // A minimum is read from the index, whereas EXISTS may be planned as a scan of all rows.
+        var isBusy = tables.tenant().hasTenants() ? """
+            (SELECT min(wake_at) FROM saga_instance WHERE tenant = listed.id) <= :now
+            OR id IN (SELECT tenant FROM saga_input WHERE deferred_until IS NULL OR deferred_until <= :now)\
+            """ : """
+            (SELECT min(wake_at) FROM saga_instance) <= :now OR (SELECT min(deferred_until) FROM saga_input) <= :now
+            OR EXISTS (SELECT FROM saga_input WHERE deferred_until IS NULL)\
+            """;
         return jdbc.sql(tables.in("""
-            SELECT id FROM unnest(:ids::text[]) AS listed (id)
-            WHERE (SELECT min(wake_at) FROM saga_instance WHERE tenant = listed.id) <= :now
-               OR id IN (SELECT tenant FROM saga_input WHERE deferred_until IS NULL OR deferred_until <= :now)\
-            """))
+            SELECT ARRAY(SELECT id FROM unnest(:ids::text[]) AS listed (id) WHERE %s),
+                (SELECT min(topic) FROM saga_queued) IS NOT NULL\
+            """.formatted(isBusy)))
                 .param("ids", tenants.toArray(String[]::new))
                 .param("now", SagaColumns.time(now))
-                .query((row, _) -> row.getString(1))
-                .list();
-    }
-
-    private boolean isIdle(Instant now) {
-        // The minimum is read from the index, whereas EXISTS may be planned as a scan of all sagas.
-        return jdbc.sql(tables.in("""
-                    SELECT coalesce((SELECT min(wake_at) FROM saga_instance) > ?, true)
-                        AND NOT EXISTS (SELECT FROM saga_input)\
-                    """))
-                .param(SagaColumns.time(now))
-                .query(Boolean.class)
+                .query((row, _) -> new Work(List.of((String[]) row.getArray(1).getArray()), row.getBoolean(2)))
                 .single();
     }
 

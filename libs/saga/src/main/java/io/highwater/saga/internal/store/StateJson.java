@@ -27,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param replies the stored replies; absent if there are none
 /// @param exactData empty if the column `data` holds the data exactly; absent if an earlier release wrote the saga
 /// @param withdrawn the commands of skipped steps; absent if there are none
+/// @param unanswered absent if there are none
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record StateJson(
         List<StepState> steps,
@@ -39,7 +40,8 @@ record StateJson(
         @Nullable Instant wakeAt,
         @Nullable Map<String, StoredSaga.Reply> replies,
         @Nullable Exact exactData,
-        @Nullable List<SagaState.Withdrawn> withdrawn) {
+        @Nullable List<SagaState.Withdrawn> withdrawn,
+        @Nullable List<SagaState.Sent> unanswered) {
     /// A separate mapper, because the settings of the application's mapper may change.
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -98,7 +100,8 @@ record StateJson(
                 Optional.ofNullable(saga.exactData())
                         .map(it -> new Exact(it.json(), it.types()))
                         .orElse(null),
-                state.withdrawn().isEmpty() ? null : state.withdrawn()));
+                state.withdrawn().isEmpty() ? null : state.withdrawn(),
+                state.unanswered().isEmpty() ? null : state.unanswered()));
     }
 
     static StateJson read(String column) {
@@ -116,6 +119,7 @@ record StateJson(
                 failure,
                 startedAt,
                 expiresAt,
-                Objects.requireNonNullElse(withdrawn, List.of()));
+                Objects.requireNonNullElse(withdrawn, List.of()),
+                Objects.requireNonNullElse(unanswered, List.of()));
     }
 }
