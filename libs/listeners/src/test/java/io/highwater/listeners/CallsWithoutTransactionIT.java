@@ -10,7 +10,6 @@ import jakarta.persistence.EntityManagerFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -60,24 +59,6 @@ class CallsWithoutTransactionIT extends JpaListenerFixture {
         assertThat(calls).hasSize(3);
         assertThat(calls.get(1)).isEqualTo(calls.get(0)).isNotEqualTo(calls.get(2));
         assertThat(units()).isEqualTo(2);
-    }
-
-    @Test
-    void aSerializationFailureAtTheCommitDoesNotRepeatTheCall() {
-        var commits = new AtomicInteger();
-        send(0, "ann");
-
-        applicationWith((key, entry) -> {
-                    calls.add(key);
-                    entry.commitWith(() -> {
-                        store(key);
-                        failToSerializeIf(commits.incrementAndGet() < 5);
-                    });
-                })
-                .run(_ -> awaitThat(() -> committed() == 1));
-
-        assertThat(calls).hasSize(1);
-        assertThat(units()).isOne();
     }
 
     @Test

@@ -177,7 +177,7 @@ public final class SagaAutoConfiguration {
             SchemaSetup schema) {
         return () -> {
             if (schema.usesDatabase() && !tenancy.hasTenants()) {
-                stranded.check(settings.allowStranded(), () -> elements.check(views));
+                check(stranded, views, elements);
                 tenancy.databases().forEach(peerRoutes::announceIfDue);
             }
         };
@@ -192,11 +192,16 @@ public final class SagaAutoConfiguration {
             DataSource dataSource,
             Tables tables) {
         return () -> {
-            stranded.check(settings.allowStranded(), () -> elements.check(views));
+            check(stranded, views, elements);
             new Catalog(JdbcClient.create(dataSource), tables)
                     .requireTenantRows("saga_instance", "status NOT IN ('COMPLETED', 'REJECTED')");
             peerRoutes.announce();
         };
+    }
+
+    /// Under `SERIALIZABLE`, even a query can fail while other instances move the sagas that it reads.
+    private void check(StrandedSagaCheck stranded, SagaViews views, ElementStore elements) {
+        RepeatedTransactions.repeat(() -> stranded.check(settings.allowStranded(), () -> elements.check(views)));
     }
 
     @Bean

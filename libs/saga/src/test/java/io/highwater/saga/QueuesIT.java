@@ -111,6 +111,23 @@ class QueuesIT extends BareApplication {
     }
 
     @Test
+    void aQuickAnswerToOneResendDoesNotHoldUpTheResendsOfOtherLostCommands() {
+        instance(PATIENT).run(app -> {
+            var first = start(app, 1).getFirst();
+            clock.advance(Duration.ofSeconds(5));
+            var second = app.getBean(Sagas.class).start("trip", "second", ADA);
+            clock.advance(Duration.ofSeconds(5));
+            app.getBean(DueSagas.class).scan();
+
+            answerAfter(1, app, first);
+            clock.advance(Duration.ofSeconds(4));
+            app.getBean(DueSagas.class).scan();
+
+            assertThat(sent(second)).containsExactly("BookSeat.v1", "BookSeat.v1");
+        });
+    }
+
+    @Test
     void aDeadlineThatIsSetWakesAQueuedSaga() {
         instance(TripSaga.definition(Timing.DEFAULT.withDeadline(Duration.ofSeconds(29))))
                 .run(app -> {

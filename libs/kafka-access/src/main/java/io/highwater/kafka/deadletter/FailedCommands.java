@@ -26,12 +26,10 @@ public final class FailedCommands {
 
     private final String topic;
     private final Ledger ledger;
-    private final SequencedMap<Command, Letter> letters = new LinkedHashMap<>();
-    private final Set<Command> failedSinceRead = new HashSet<>();
+    private final SequencedMap<GroupCommand, Letter> letters = new LinkedHashMap<>();
+    private final Set<GroupCommand> failedSinceRead = new HashSet<>();
     private Map<TopicPartition, Scan.Range> read = Map.of();
     private long nextReadNs = System.nanoTime();
-
-    private record Command(String group, CommandHash hash) {}
 
     private record Letter(DeadLetterId id, long failedAtMs, long originalOffset, int partition, long offset) {}
 
@@ -46,8 +44,7 @@ public final class FailedCommands {
     ///
     /// @throws org.apache.kafka.common.KafkaException if the topics cannot be read
     public boolean hasLetter(String group, ConsumerRecord<byte[], byte[]> failed, Supplier<Scan> scan) {
-        var command =
-                CommandHash.of(failed).map(hash -> new Command(group, hash)).orElse(null);
+        var command = GroupCommand.of(group, failed).orElse(null);
         if (command == null) {
             return false;
         }
@@ -66,6 +63,13 @@ public final class FailedCommands {
         failedSinceRead.clear();
         nextReadNs = System.nanoTime() + MAX_AGE.toNanos();
         var whole = scan.wholeOf(List.of(topic));
+        if (read.entrySet().stream()
+                .anyMatch(it -> it.getValue().end()
+                        > whole.getOrDefault(it.getKey(), new Scan.Range(0, 0)).end())) {
+            // The topic was deleted since.
+            letters.clear();
+            read = Map.of();
+        }
         var ranges = new HashMap<>(whole);
         ranges.replaceAll((partition, range) -> range.within(new Scan.Range(
                 Math.max(
@@ -81,9 +85,9 @@ public final class FailedCommands {
 
     private boolean add(ConsumerRecord<byte[], byte[]> record) {
         var letter = new DeadLetter(record);
-        CommandHash.of(record)
-                .ifPresent(hash -> letters.putLast(
-                        new Command(letter.group().intern(), hash),
+        GroupCommand.of(letter.group(), record)
+                .ifPresent(command -> letters.putLast(
+                        command,
                         new Letter(
                                 letter.id(),
                                 letter.failedAtMs(),

@@ -5,11 +5,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -28,10 +28,6 @@ final class OrderCheck {
 
     private record SourceKey(Source source, long hash) {}
 
-    private record SourceCommand(Source source, CommandHash hash) {}
-
-    private record SourceOffset(Source source, long offset) {}
-
     /// Bounds the size of a request, if one key has many dead letters.
     private static final int MAX_LATER_LETTERS = 20;
 
@@ -41,13 +37,8 @@ final class OrderCheck {
     /// a later one, which may be a tombstone that is gone by now.
     private final Map<Source, Set<Long>> missing = new HashMap<>();
 
-    /// The offsets of the later records that did not count, for the keys that have some.
-    private final Map<SourceKey, NavigableSet<Long>> laterLetters = new HashMap<>();
-
-    /// The offsets of each dead-lettered command and of its resends, by the command and by each of those offsets.
-    private final Map<SourceCommand, Set<Long>> commands = new HashMap<>();
-
-    private final Map<SourceOffset, Set<Long>> copies = new HashMap<>();
+    /// The dead letters of the later records that did not count, by offset, for the keys that have some.
+    private final Map<SourceKey, NavigableMap<Long, DeadLetterId>> laterLetters = new HashMap<>();
 
     OrderCheck(String origin, List<Entry> entries, WaitingLetters waiting) {
         for (var entry : entries) {
@@ -65,18 +56,13 @@ final class OrderCheck {
 
     private boolean overtakes(ConsumerRecord<byte[], byte[]> record, Source source, WaitingLetters waiting) {
         Objects.requireNonNull(missing.get(source)).remove(record.offset());
-        var command = CommandHash.of(record).map(hash -> new SourceCommand(source, hash));
-        if (!waiting.isUnhandled(record, source.group())
-                && command.filter(commands::containsKey).isEmpty()) {
+        var letter = waiting.unhandledLetterOf(record, source.group());
+        if (letter.isEmpty()) {
             return true;
         }
-        command.map(it -> commands.computeIfAbsent(it, _ -> new HashSet<>())).ifPresent(offsets -> {
-            offsets.add(record.offset());
-            copies.put(new SourceOffset(source, record.offset()), offsets);
-        });
         var key = new SourceKey(source, DeadLetterId.keyHashOf(record));
         if (record.offset() > Objects.requireNonNull(later.get(source)).firstOffsetOf(key.hash())) {
-            laterLetters.computeIfAbsent(key, _ -> new TreeSet<>()).add(record.offset());
+            laterLetters.computeIfAbsent(key, _ -> new TreeMap<>()).put(record.offset(), letter.get());
         }
         return false;
     }
@@ -112,11 +98,11 @@ final class OrderCheck {
     /// Returns the offsets of the key's next dead letters. Only the application can tell if they took effect after all.
     List<Long> laterLettersOf(Entry entry) {
         var offsets = laterLetters.get(new SourceKey(Source.of(entry), entry.keyHash()));
-        var own = copies.getOrDefault(new SourceOffset(Source.of(entry), entry.originalOffset()), Set.of());
         return offsets == null || !entry.hasKey()
                 ? List.of()
-                : offsets.tailSet(entry.originalOffset(), false).stream()
-                        .filter(offset -> !own.contains(offset))
+                : offsets.tailMap(entry.originalOffset(), false).entrySet().stream()
+                        .filter(it -> !it.getValue().equals(entry.id()))
+                        .map(Map.Entry::getKey)
                         .limit(MAX_LATER_LETTERS)
                         .toList();
     }

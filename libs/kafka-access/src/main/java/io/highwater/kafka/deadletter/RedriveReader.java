@@ -78,7 +78,8 @@ public final class RedriveReader {
                 .findFirst();
     }
 
-    /// Returns those records whose key may have got a later record since the operator's dry run.
+    /// Returns those records whose key may have got a later record since the operator's dry run. A saga's resend
+    /// of one of them does not count.
     ///
     /// @param records records of the one partition, by their requests
     /// @throws TimeoutException if the partition cannot be read in time
@@ -90,7 +91,12 @@ public final class RedriveReader {
                 keys.put(request, DeadLetterId.keyHashOf(record));
             }
         });
-        var later = new LaterRecords(partition, _ -> true);
+        var commands = records.values().stream()
+                .flatMap(record -> GroupCommand.of("", record).stream())
+                .collect(Collectors.toSet());
+        var later = new LaterRecords(
+                partition,
+                record -> GroupCommand.of("", record).filter(commands::contains).isEmpty());
         keys.forEach((request, key) -> later.watch(key, request.checkedUpTo()));
         later.catchUp(scan);
         requireComplete(keys.isEmpty() || later.isComplete(), partition.topic());

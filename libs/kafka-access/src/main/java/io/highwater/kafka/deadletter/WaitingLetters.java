@@ -32,6 +32,10 @@ final class WaitingLetters {
     private final Map<DeadLetterId, DeadLetterId> assumed = new HashMap<>();
 
     private final Map<DeadLetterId, DeadLetterId> firstAssumed = new HashMap<>();
+
+    /// The dead letters of sagas' commands, which stand for the commands' resends too.
+    private final Map<GroupCommand, DeadLetterId> commands = new HashMap<>();
+
     private @Nullable Set<String> readers;
     private boolean isComplete = true;
 
@@ -48,6 +52,9 @@ final class WaitingLetters {
     }
 
     private void add(DeadLetter letter) {
+        if (commands.size() < MAX_LETTERS) {
+            GroupCommand.of(letter.group(), letter.record()).ifPresent(command -> commands.put(command, letter.id()));
+        }
         if (ledger.isSettled(letter)) {
             return;
         }
@@ -94,10 +101,16 @@ final class WaitingLetters {
         return readers;
     }
 
-    /// Whether the group is known not to have handled this record of the original topic.
-    boolean isUnhandled(ConsumerRecord<?, ?> record, String group) {
-        var id = DeadLetterId.of(
+    /// Returns the dead letter that shows that the group has not handled this record of the original topic, if any.
+    Optional<DeadLetterId> unhandledLetterOf(ConsumerRecord<byte[], byte[]> record, String group) {
+        var own = DeadLetterId.of(
                 new TopicPartition(record.topic(), record.partition()), record.offset(), record.timestamp(), group);
+        return Optional.of(own)
+                .filter(this::isUnhandled)
+                .or(() -> GroupCommand.of(group, record).map(commands::get).filter(this::isUnhandled));
+    }
+
+    private boolean isUnhandled(DeadLetterId id) {
         var isWaiting = selected.containsKey(id) || others.contains(id);
         return isWaiting ? !ledger.requests().containsKey(id) : ledger.isDiscarded(id);
     }

@@ -154,6 +154,7 @@ class RedrivesIT extends RecordsFixture {
         sendCommand(saga, "1");
         sendAddress("ann", "first");
         application(Addresses.class).run(_ -> awaitEffects("first"));
+        var plan = operator.plan(Action.REDRIVE, "");
 
         sendCommand(saga, "1");
         sendAddress("ann", "second");
@@ -162,7 +163,7 @@ class RedrivesIT extends RecordsFixture {
             assertThat(readByAPlainConsumer(name + "-dlt")).containsExactly(saga);
             context.getBean(Addresses.class).mend();
 
-            operator.carryOut(operator.plan(Action.REDRIVE, ""));
+            operator.carryOut(plan);
 
             awaitEffects("first", "second", "bad 1");
             awaitThat(() -> assertThat(operator.waiting()).isEmpty());
@@ -174,8 +175,11 @@ class RedrivesIT extends RecordsFixture {
         var saga = UUID.randomUUID().toString();
         sendCommand(saga, "1");
         sendCommand(saga, "2");
+        sendCommand(saga, "1");
+        sendAddress("ann", "last");
 
         application(Addresses.class).run(_ -> {
+            awaitEffects("last");
             deadLetters(2);
             operator.carryOut(operator.plan(Action.DISCARD, ""));
 

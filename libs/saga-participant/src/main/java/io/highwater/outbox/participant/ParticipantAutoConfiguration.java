@@ -12,7 +12,6 @@ import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.outbox.internal.tenant.DatabaseSetup;
 import io.highwater.outbox.internal.transaction.AutoCommit;
-import io.highwater.outbox.internal.transaction.RepeatedTransactions;
 import io.highwater.outbox.internal.transaction.TransactionHeartbeat;
 import java.time.Clock;
 import javax.sql.DataSource;
@@ -26,7 +25,6 @@ import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -81,11 +79,11 @@ public final class ParticipantAutoConfiguration {
         return new SagaSteps(replies, attempts, calls, newTransactions(transactions));
     }
 
-    static TransactionOperations newTransactions(PlatformTransactionManager manager) {
+    static TransactionTemplate newTransactions(PlatformTransactionManager manager) {
         var template = new TransactionTemplate(manager);
         template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         template.setName(TransactionHeartbeat.LIBRARY_TRANSACTION);
-        return new RepeatedTransactions(template);
+        return template;
     }
 
     @Bean

@@ -3,6 +3,7 @@ package io.highwater.outbox.participant;
 import io.highwater.listeners.internal.handle.OpenMessage;
 import io.highwater.outbox.internal.tenant.CurrentTenant;
 import io.highwater.outbox.internal.tenant.SeparateThreads;
+import io.highwater.outbox.internal.transaction.RepeatedTransactions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +45,7 @@ final class RunningCalls implements AutoCloseable {
         this.tenant = attempts.tables().tenant();
         this.threads = new SeparateThreads(tenant);
         this.attempts = attempts;
-        this.transactions = transactions;
+        this.transactions = new RepeatedTransactions(transactions);
     }
 
     /// Runs an attempt that has [begun][StepAttempts#begin]. If it throws, its lease ends.

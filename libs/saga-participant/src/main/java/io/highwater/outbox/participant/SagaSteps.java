@@ -3,6 +3,7 @@ package io.highwater.outbox.participant;
 import io.highwater.listeners.internal.handle.OpenMessage;
 import io.highwater.listeners.internal.retry.NackException;
 import io.highwater.outbox.internal.tenant.CurrentTenant;
+import io.highwater.outbox.internal.transaction.RepeatedTransactions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -49,6 +50,7 @@ public class SagaSteps {
     private final CurrentTenant tenant;
     private final RollbackRecorder rollbacks;
     private final TransactionOperations transactions;
+    private final TransactionOperations repeated;
 
     /// @param transactions begins a transaction even if one is bound to the thread
     SagaSteps(StepReplies stored, StepAttempts attempts, RunningCalls calls, TransactionOperations transactions) {
@@ -56,7 +58,8 @@ public class SagaSteps {
         this.attempts = attempts;
         this.calls = calls;
         this.tenant = attempts.tables().tenant();
-        this.rollbacks = new RollbackRecorder(attempts, transactions);
+        this.repeated = new RepeatedTransactions(transactions);
+        this.rollbacks = new RollbackRecorder(attempts, repeated);
         this.transactions = transactions;
     }
 
@@ -128,7 +131,8 @@ public class SagaSteps {
     /// Calls [#call(String, UUID, String, Class, Function, Function)] for a step that stores only its reply.
     public <R> void call(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Function<String, ? extends R> call) {
-        this.<R, R>call(replyTopic, sagaId, step, replies, call, reply -> reply);
+        this.<R, R>call(
+                replyTopic, StepId.ofCurrent(sagaId, step), replies, call, reply -> reply, this::withInboxRowRepeated);
     }
 
     /// Executes a step that calls another system, like `executeOnce`. The attempt is committed first, and no
@@ -148,17 +152,26 @@ public class SagaSteps {
             Class<R> replies,
             Function<String, ? extends T> call,
             Function<? super T, ? extends R> store) {
-        var id = StepId.ofCurrent(sagaId, step);
+        call(replyTopic, StepId.ofCurrent(sagaId, step), replies, call, store, this::withInboxRow);
+    }
+
+    private <T, R> void call(
+            String replyTopic,
+            StepId id,
+            Class<R> replies,
+            Function<String, ? extends T> call,
+            Function<? super T, ? extends R> store,
+            Consumer<Runnable> afterCall) {
         requireNoTransaction(id);
         var attemptId = UUID.randomUUID();
-        var key = transactions.execute(_ -> begin(id, attemptId));
+        var key = repeated.execute(_ -> begin(id, attemptId));
         if (key.isEmpty()) {
             withInboxRow(() -> stored.resend(id, replyTopic, replies));
             return;
         }
         calls.run(id, attemptId, () -> {
             T result = call.apply(key.get());
-            withInboxRow(() -> {
+            afterCall.accept(() -> {
                 attempts.end(id, attemptId);
                 finish(replyTopic, id, replies, () -> store.apply(result));
             });
@@ -173,7 +186,8 @@ public class SagaSteps {
             String step,
             Class<R> replies,
             BiFunction<StepOutcome<R>, String, ? extends R> undo) {
-        this.<R, R>compensateCall(replyTopic, sagaId, step, replies, undo, reply -> reply);
+        this.<R, R>compensateCall(
+                replyTopic, StepId.ofCurrent(sagaId, step), replies, undo, reply -> reply, this::withInboxRowRepeated);
     }
 
     /// Compensates a step by calling another system, under the rules of `call`. It waits for a running call of the
@@ -191,17 +205,26 @@ public class SagaSteps {
             Class<R> replies,
             BiFunction<StepOutcome<R>, String, ? extends T> undo,
             Function<? super T, ? extends R> store) {
-        var id = StepId.ofCurrent(sagaId, step);
+        compensateCall(replyTopic, StepId.ofCurrent(sagaId, step), replies, undo, store, this::withInboxRow);
+    }
+
+    private <T, R> void compensateCall(
+            String replyTopic,
+            StepId id,
+            Class<R> replies,
+            BiFunction<StepOutcome<R>, String, ? extends T> undo,
+            Function<? super T, ? extends R> store,
+            Consumer<Runnable> afterCall) {
         var compensation = id.compensation();
         requireNoTransaction(id);
-        Optional<StepOutcome<R>> outcome = transactions.execute(
+        Optional<StepOutcome<R>> outcome = repeated.execute(
                 _ -> stored.isOpen(compensation) ? Optional.of(settle(id, replies)) : Optional.empty());
         if (outcome.isEmpty()) {
             withInboxRow(() -> stored.resend(compensation, replyTopic, replies));
             return;
         }
         T result = undo.apply(outcome.get(), compensation.idempotencyKey(StepId.currentCommandId(), tenant));
-        withInboxRow(() -> finish(replyTopic, compensation, replies, () -> store.apply(result)));
+        afterCall.accept(() -> finish(replyTopic, compensation, replies, () -> store.apply(result)));
     }
 
     /// Stores a reply that was sent before the database was restored from a backup, replacing any stored reply.
@@ -296,6 +319,12 @@ public class SagaSteps {
                     .formatted(step));
         }
         message.ifPresent(OpenMessage::requireUncommitted);
+    }
+
+    /// Spares the provider a second call after a conflict. Code of the application must not be repeated in this way,
+    /// because it may change objects from before the transaction: its whole handler runs again instead.
+    private void withInboxRowRepeated(Runnable work) {
+        RepeatedTransactions.repeat(() -> withInboxRow(work));
     }
 
     /// Commits `work` with the inbox row of the current command, if there is one.

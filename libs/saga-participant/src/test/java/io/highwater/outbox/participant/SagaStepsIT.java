@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
@@ -254,6 +255,21 @@ class SagaStepsIT {
         assertThat(keys.getFirst()).isEqualTo(keys.get(1));
         assertThat(keys.subList(1, 5)).doesNotHaveDuplicates();
         assertThat(outcome()).isEqualTo(new StepOutcome.Unknown<>(keys.getFirst()));
+    }
+
+    @Test
+    void aConflictAfterACallDoesNotRepeatTheCall() {
+        var appends = new AtomicInteger();
+        var conflicting = new ParticipantInstance(DATABASE, TABLES, message -> {
+            if (appends.incrementAndGet() < 3) {
+                raise(DATABASE, "serialization_failure");
+            }
+            return append(message);
+        });
+
+        conflicting.steps.call("trip_replies", saga, "book", HotelReply.class, _ -> new Booked(++bookings));
+
+        assertThat(sent).extracting(OutboxMessage::payload).containsExactly(new Booked(1));
     }
 
     @Test

@@ -247,8 +247,8 @@ final class DecisionBuilder<D> {
     void send(Command command, boolean isResend) {
         copier.requireSendable(command);
         commands.add(command);
-        var sent = new Sent(command.leg(), command.step(), command.topic(), now, null);
-        track(isResend ? unanswered.getOrDefault(sent.name(), sent).behind(null) : sent);
+        var sent = new Sent(command.leg(), command.step(), command.topic(), now, null, null);
+        track(isResend ? unanswered.getOrDefault(sent.name(), sent).resent(now) : sent);
     }
 
     Optional<Sent> sent(Awaiting awaited) {

@@ -50,7 +50,9 @@ record QueuedCommands<D>(DecisionBuilder<D> decision, ParticipantProgress progre
     private void postpone(Awaiting awaited, Instant dueAt, Sent sent, Answer ahead) {
         decision.extendDeadline(ahead.answeredAt());
         var policy = decision.definition().retryPolicy(awaited.leg(), awaited.step());
-        var later = decision.withinDeadline(ahead.answeredAt().plus(policy.totalUpTo(awaited.attempt())));
+        // Earlier pauses may have used up attempts, so the last one stands for the whole policy.
+        var timeout = decision.isLastAttempt(awaited) ? policy.total() : policy.wait(awaited.attempt());
+        var later = decision.withinDeadline(ahead.answeredAt().plus(timeout));
         if (later.isAfter(dueAt)) {
             decision.await(new Awaiting(awaited.leg(), awaited.step(), awaited.attempt(), later));
             decision.track(sent.behind(ahead));

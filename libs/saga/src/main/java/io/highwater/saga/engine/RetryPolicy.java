@@ -29,12 +29,8 @@ public record RetryPolicy(Duration first, Duration longest, int attempts) {
 
     /// Returns the sum of the timeouts of all attempts.
     public Duration total() {
-        return totalUpTo(attempts);
-    }
-
-    Duration totalUpTo(int last) {
         var total = Duration.ZERO;
-        for (int attempt = 1; attempt <= last; attempt++) {
+        for (int attempt = 1; attempt <= attempts; attempt++) {
             total = total.plus(wait(attempt));
         }
         return total;

@@ -83,14 +83,25 @@ public record SagaState(
     /// A command's place in the queue of its participant.
     ///
     /// @param at when it was first sent
+    /// @param resentAt when it was last resent; null if it never was
     /// @param ahead the answer to an earlier command from which its present attempt is timed; null if there is none
-    public record Sent(Leg leg, String step, String topic, Instant at, ParticipantProgress.@Nullable Answer ahead) {
+    public record Sent(
+            Leg leg,
+            String step,
+            String topic,
+            Instant at,
+            @Nullable Instant resentAt,
+            ParticipantProgress.@Nullable Answer ahead) {
         public boolean isFor(Awaiting awaited) {
             return leg == awaited.leg() && step.equals(awaited.step());
         }
 
-        Sent behind(ParticipantProgress.@Nullable Answer answer) {
-            return new Sent(leg, step, topic, at, answer);
+        Sent behind(ParticipantProgress.Answer answer) {
+            return new Sent(leg, step, topic, at, resentAt, answer);
+        }
+
+        Sent resent(Instant now) {
+            return new Sent(leg, step, topic, at, now, null);
         }
 
         String name() {

@@ -100,7 +100,10 @@ record SagaResource(
                         it.leg().name(),
                         it.attempt(),
                         topic(definition, it.leg(), it.step()),
-                        state.sent(it).map(SagaState.Sent::ahead).orElse(null)))
+                        state.sent(it)
+                                .filter(_ -> it.dueAt() != null)
+                                .map(SagaState.Sent::ahead)
+                                .orElse(null)))
                 .toList();
         var steps = state.steps().stream()
                 .filter(step -> rangeOf(step, saga).isEmpty())

@@ -12,7 +12,8 @@ public interface IdempotencyKey {
 
     /// Runs `action` in a transaction, which also stores its result as JSON. A repeated request gets that result
     /// instead. If `action` throws, nothing is stored, and the key can be used again. A request without the header
-    /// only gets the transaction.
+    /// only gets the transaction. After a serialization failure, `action` runs again in a new one, so it must load
+    /// what it changes.
     ///
     /// @param request what a repetition must have in common with the first request, besides its method, path and
     ///     query: usually the `@RequestBody`. It is compared as JSON

@@ -14,7 +14,6 @@ import io.highwater.listeners.internal.transaction.SharedTransaction;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.internal.message.CurrentMessage;
 import io.highwater.outbox.internal.outage.Failure;
-import io.highwater.outbox.internal.transaction.RepeatedTransactions;
 import io.micrometer.observation.Observation;
 import java.util.ArrayList;
 import java.util.List;
@@ -270,14 +269,13 @@ public record TransactionalHandler(
         var message = new OpenMessage(
                 consumer(),
                 delivery.envelope(),
-                // A conflict repeats only this transaction, and not the handler's calls of other systems.
-                work -> RepeatedTransactions.repeat(() -> context.transactions()
+                work -> context.transactions()
                         .execute(
                                 transaction,
                                 group,
                                 subject,
                                 _ -> work.accept(
-                                        !delivery.once() || context.inbox().accept(group, delivery.envelope())))),
+                                        !delivery.once() || context.inbox().accept(group, delivery.envelope()))),
                 context.transactions().timeout());
         try {
             context.transactions().timeout().run(group, subject, () -> message.during(() -> invoker.invoke(delivery)));

@@ -14,12 +14,16 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /// Repeats a transaction after a [serialization failure][Failure#isSerializationFailure], so that the libraries work at
 /// each default isolation level. They cannot lower the level instead, because the application's code shares their
-/// transactions. A transaction that is only joined is left to its owner.
+/// transactions. A transaction that is only joined is left to its owner, and so is one whose rollback has detached the
+/// entities that open-in-view keeps for its caller: a repetition would lose their changes.
 ///
 /// Thread-safety: any thread.
 public record RepeatedTransactions(TransactionOperations transactions) implements TransactionOperations {
     @Override
     public <T extends @Nullable Object> T execute(TransactionCallback<T> work) {
+        if (ThreadConnections.hasEntitiesOutsideTransaction()) {
+            return transactions.execute(work);
+        }
         var outcome = new Outcome();
         return repeat(
                 () -> transactions.execute(status -> {

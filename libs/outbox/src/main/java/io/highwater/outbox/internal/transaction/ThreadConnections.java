@@ -1,7 +1,8 @@
 package io.highwater.outbox.internal.transaction;
 
+import jakarta.persistence.EntityManager;
 import java.util.stream.Stream;
-import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.engine.spi.SessionImplementor;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -39,6 +40,13 @@ public final class ThreadConnections {
         }
     }
 
+    /// Whether the next transaction would take over entities that were loaded before it, as with open-in-view.
+    static boolean hasEntitiesOutsideTransaction() {
+        return HAS_HIBERNATE
+                && !TransactionSynchronizationManager.isActualTransactionActive()
+                && Sessions.haveEntities();
+    }
+
     private static <T> Stream<T> resources(Class<T> type) {
         return TransactionSynchronizationManager.getResourceMap().values().stream()
                 .filter(type::isInstance)
@@ -48,13 +56,22 @@ public final class ThreadConnections {
     /// A separate class, so that it is loaded only in applications that have Hibernate.
     private static final class Sessions {
         static void disconnect() {
-            resources(EntityManagerHolder.class).forEach(holder -> {
-                if (holder.getEntityManager().isOpen()
-                        && holder.getEntityManager().getDelegate() instanceof SharedSessionContractImplementor session
-                        && !session.isTransactionInProgress()) {
-                    session.getJdbcCoordinator().getLogicalConnection().manualDisconnect();
-                }
-            });
+            bound().filter(session -> !session.isTransactionInProgress())
+                    .forEach(session ->
+                            session.getJdbcCoordinator().getLogicalConnection().manualDisconnect());
+        }
+
+        static boolean haveEntities() {
+            return bound().anyMatch(session -> session.getStatistics().getEntityCount() > 0);
+        }
+
+        private static Stream<SessionImplementor> bound() {
+            return resources(EntityManagerHolder.class)
+                    .map(EntityManagerHolder::getEntityManager)
+                    .filter(EntityManager::isOpen)
+                    .map(EntityManager::getDelegate)
+                    .filter(SessionImplementor.class::isInstance)
+                    .map(SessionImplementor.class::cast);
         }
     }
 }

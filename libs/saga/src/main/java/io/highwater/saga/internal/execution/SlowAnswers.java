@@ -71,10 +71,12 @@ public final class SlowAnswers implements ParticipantProgress {
     }
 
     /// Notes an answer unless it is quick. No command can have waited long behind a quick one, so nothing is written
-    /// while the participants keep up.
+    /// while the participants keep up. A quick answer to a resend shows no queue either: the first
+    /// record was lost, and
+    /// the commands that were lost with it need their own resends.
     void add(Sent answered, Instant now) {
         var half = timeouts.getOrDefault(answered.topic(), Duration.ZERO).dividedBy(2);
-        var waited = Duration.between(answered.at(), now);
+        var waited = Duration.between(Objects.requireNonNullElse(answered.resentAt(), answered.at()), now);
         if (waited.compareTo(half) >= 0 || waited.compareTo(SagaInputQueue.USUAL_DELAY) >= 0) {
             tenancy.databases().forEach(it -> summaryOf(it).add(answered.topic(), new Answer(answered.at(), now)));
         }

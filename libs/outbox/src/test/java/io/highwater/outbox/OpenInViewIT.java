@@ -2,15 +2,20 @@ package io.highwater.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.highwater.outbox.internal.transaction.RepeatedTransactions;
 import io.highwater.outbox.internal.transaction.ThreadConnections;
 import io.highwater.testing.TestDatabase;
+import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.Id;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +23,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
@@ -28,9 +34,9 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// A wait on a thread that has an entity manager for its whole request, as open-in-view gives it.
+/// Waits and conflicts on a thread that has an entity manager for its whole request, as open-in-view gives it.
 @Tag("full")
-class WaitersIT {
+class OpenInViewIT {
     private static final Duration LONG = Duration.ofMinutes(1);
 
     @AutoClose
@@ -100,6 +106,28 @@ class WaitersIT {
         });
     }
 
+    @Test
+    void aConflictIsNotRepeatedOnceItsRollbackHasDetachedTheRequestsEntities() {
+        request.persist(new Account());
+        var runs = new AtomicInteger();
+
+        assertThatThrownBy(() -> new RepeatedTransactions(transactions).executeWithoutResult(_ -> {
+                    runs.incrementAndGet();
+                    JdbcClient.create(pool)
+                            .sql("DO $$ BEGIN RAISE serialization_failure; END $$")
+                            .update();
+                }))
+                .isInstanceOf(ConcurrencyFailureException.class);
+
+        assertThat(runs).hasValue(1);
+    }
+
+    @Entity(name = "Account")
+    static class Account {
+        @Id
+        int id;
+    }
+
     private int query() {
         return JdbcClient.create(pool).sql("SELECT 1").query(Integer.class).single();
     }
@@ -118,7 +146,7 @@ class WaitersIT {
         var factory = new LocalContainerEntityManagerFactoryBean();
         factory.setDataSource(database);
         factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
-        factory.setManagedTypes(PersistenceManagedTypes.of());
+        factory.setManagedTypes(PersistenceManagedTypes.of(Account.class.getName()));
         factory.afterPropertiesSet();
         return factory.getObject();
     }
