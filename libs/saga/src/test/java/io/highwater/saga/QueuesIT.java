@@ -3,6 +3,7 @@ package io.highwater.saga;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.outbox.internal.tenant.Tenancy;
+import io.highwater.outbox.tenant.Tenants;
 import io.highwater.saga.engine.Failure;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaStatus;
@@ -17,6 +18,7 @@ import io.highwater.saga.engine.TripSaga.TicketPrinted;
 import io.highwater.saga.engine.TripSaga.Trip;
 import io.highwater.saga.internal.execution.SlowAnswers;
 import io.highwater.saga.store.SagaViews;
+import io.highwater.testing.TestDatabase;
 import io.highwater.testing.sql.Statements;
 import java.time.Clock;
 import java.time.Duration;
@@ -25,9 +27,11 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -35,6 +39,8 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 /// Commands that wait behind others, with several instances. The test plays the participant, and moves the clock.
@@ -144,6 +150,30 @@ class QueuesIT extends BareApplication {
     }
 
     @Test
+    void oneTenantsCommandWaitsBehindThoseOfATenantWithAnotherDatabase() {
+        var regions = new Regions();
+        var ofRegions =
+                instance(PATIENT).withBean(Tenants.class, () -> regions).withBean(DataSource.class, regions::databases);
+
+        ofRegions.run(hearing -> ofRegions.run(scanning -> {
+            var ids = new ArrayList<UUID>();
+            regions.runAs("north", () -> ids.addAll(start(hearing, 4)));
+            regions.runAs("south", () -> ids.addAll(start(scanning, 1)));
+            regions.runAs("south", hearing.getBean(Tenancy.class)::awaitDatabase);
+
+            for (var id : ids.subList(0, 4)) {
+                regions.runAs("north", () -> answerAfter(6, hearing, id));
+                scanning.getBean(DueSagas.class).scan();
+            }
+
+            regions.runAs(
+                    "south",
+                    () -> assertThat(history(scanning, ids.getLast()))
+                            .containsExactly(What.STARTED, What.COMMAND_SENT, What.COMMAND_QUEUED));
+        }));
+    }
+
+    @Test
     void quickAnswersAreNotWritten() {
         instance(PATIENT).run(app -> {
             start(app, 3).forEach(id -> answerAfter(1, app, id));
@@ -200,13 +230,49 @@ class QueuesIT extends BareApplication {
         app.getBean("highwaterSagaAnswerWriter", PeriodicTask.class).stop();
         clock.advance(Duration.ofSeconds(seconds));
         reply(app, id, new SeatBooked(), new RoomBooked(), new Paid(), new TicketPrinted());
-        app.getBean(SlowAnswers.class).write(app.getBean(Tenancy.class).awaitDatabase());
+        app.getBean(Tenancy.class).databases().forEach(app.getBean(SlowAnswers.class)::write);
     }
 
     private static List<What> history(ApplicationContext app, UUID id) {
         return app.getBean(SagaViews.class).timeline(id).stream()
                 .map(TimelineEntry::what)
                 .toList();
+    }
+
+    /// Two tenants with a database each.
+    private static final class Regions implements Tenants {
+        private static final ScopedValue<String> CURRENT = ScopedValue.newInstance();
+
+        @Override
+        public String current() {
+            return CURRENT.isBound() ? CURRENT.get() : null;
+        }
+
+        @Override
+        public void runAs(String tenant, Runnable work) {
+            ScopedValue.where(CURRENT, tenant).run(work);
+        }
+
+        @Override
+        public List<String> all() {
+            return List.of("north", "south");
+        }
+
+        DataSource databases() {
+            var targets = new HashMap<Object, Object>();
+            for (var region : all()) {
+                TestDatabase.create(region);
+                targets.put(region, new DriverManagerDataSource(TestDatabase.jdbcUrl(region), region, region));
+            }
+            var routing = new AbstractRoutingDataSource() {
+                @Override
+                protected Object determineCurrentLookupKey() {
+                    return current();
+                }
+            };
+            routing.setTargetDataSources(targets);
+            return routing;
+        }
     }
 
     /// Starts at the real time, for which the outbox table has partitions.
