@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 ///
 /// Thread-safety: none.
 public final class FailedCommands {
-    /// Bounds the memory, at about 20 MB. Older dead letters are forgotten, and a resend then makes another.
+    /// Bounds the memory. Older dead letters are forgotten, and a resend then makes another.
     private static final int MAX_LETTERS = 100_000;
 
     /// A flood of unrelated failures reads the topic only this often.
@@ -27,7 +27,10 @@ public final class FailedCommands {
     private final String topic;
     private final Ledger ledger;
     private final SequencedMap<GroupCommand, Letter> letters = new LinkedHashMap<>();
-    private final Set<GroupCommand> failedSinceRead = new HashSet<>();
+
+    /// The commands whose dead letters the callers have been told to write, until those are read.
+    private final Set<GroupCommand> expected = new HashSet<>();
+
     private Map<TopicPartition, Scan.Range> read = Map.of();
     private long nextReadNs = System.nanoTime();
 
@@ -48,19 +51,21 @@ public final class FailedCommands {
         if (command == null) {
             return false;
         }
-        if (!failedSinceRead.add(command) || letters.containsKey(command) || System.nanoTime() - nextReadNs >= 0) {
+        if (expected.contains(command) || letters.containsKey(command) || System.nanoTime() - nextReadNs >= 0) {
             catchUp(scan.get());
-            failedSinceRead.add(command);
         }
         var letter = letters.get(command);
-        return letter != null
+        var isWaiting = letter != null
                 && letter.originalOffset() < failed.offset()
                 && isInTopic(letter)
                 && !ledger.catchUp(scan.get()).isSettled(letter.id(), letter.failedAtMs());
+        if (!isWaiting && expected.size() < MAX_LETTERS) {
+            expected.add(command);
+        }
+        return isWaiting;
     }
 
     private void catchUp(Scan scan) {
-        failedSinceRead.clear();
         nextReadNs = System.nanoTime() + MAX_AGE.toNanos();
         var whole = scan.wholeOf(List.of(topic));
         if (read.entrySet().stream()
@@ -85,15 +90,17 @@ public final class FailedCommands {
 
     private boolean add(ConsumerRecord<byte[], byte[]> record) {
         var letter = new DeadLetter(record);
-        GroupCommand.of(letter.group(), record)
-                .ifPresent(command -> letters.putLast(
-                        command,
-                        new Letter(
-                                letter.id(),
-                                letter.failedAtMs(),
-                                letter.originalOffset(),
-                                record.partition(),
-                                record.offset())));
+        GroupCommand.of(letter.group(), record).ifPresent(command -> {
+            expected.remove(command);
+            letters.putLast(
+                    command,
+                    new Letter(
+                            letter.id(),
+                            letter.failedAtMs(),
+                            letter.originalOffset(),
+                            record.partition(),
+                            record.offset()));
+        });
         if (letters.size() > MAX_LETTERS) {
             letters.pollFirstEntry();
         }

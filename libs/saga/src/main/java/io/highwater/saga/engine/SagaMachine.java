@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The state machine that moves sagas through their [SagaDefinition]. It is pure: the same saga, state, event, time and
-/// progress of the participants give the same decision. Pass a decision's [Moved#state] and
-/// [Moved#sagaAfter] to the next call.
+/// progress of the participants give the same decision. Pass a decision's [Moved#state] and [Moved#sagaAfter] to the
+/// next call.
 ///
 /// Thread-safety: stateless.
 public final class SagaMachine<D> {
@@ -34,9 +34,8 @@ public final class SagaMachine<D> {
         this.progress = progress;
     }
 
-    /// Returns a state machine that tells a queue from a failure. It asks only when a timer is about to
-    /// fire, or half of
-    /// the deadline has passed.
+    /// Returns a state machine that tells a queue from a failure. It asks only when a timer is about to fire, or
+    /// half of the deadline has passed.
     public SagaMachine<D> with(ParticipantProgress participants) {
         return new SagaMachine<>(definition, copier, participants);
     }

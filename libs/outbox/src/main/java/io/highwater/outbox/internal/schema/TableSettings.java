@@ -22,9 +22,8 @@ public record TableSettings(
     ///     outbox_scheduled_message and outbox_scheduled_action.
     /// @param inbox Name of the table inbox_message. With the suffixes _position, _replay and _progress, it also
     ///     names inbox_position, inbox_replay and inbox_progress.
-    /// @param sagas Name of the table saga_instance. With the suffixes _input, _route, _element, _answer
-    /// and _queued,
-    ///     it also names saga_input, saga_route, saga_element, saga_answer and saga_queued.
+    /// @param sagas Name of the table saga_instance. With the suffixes _input, _route, _element, _answer and
+    ///     _queued, it also names saga_input, saga_route, saga_element, saga_answer and saga_queued.
     /// @param sagaLog Name of the table saga_log.
     /// @param sagaSteps Name of the table saga_step.
     public record Names(

@@ -18,9 +18,8 @@ import java.util.stream.Stream;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Shares the participants' progress with all instances. It collects answers in memory and writes a summary now and
-/// then, so that a step costs no statement. Every tenant's database gets the summary, because one
-/// tenant's commands wait
-/// behind another's.
+/// then, so that a step costs no statement. Every tenant's database gets the summary, because one tenant's commands
+/// wait behind another's.
 ///
 /// Thread-safety: any thread.
 public final class SlowAnswers implements ParticipantProgress {
@@ -71,9 +70,8 @@ public final class SlowAnswers implements ParticipantProgress {
     }
 
     /// Notes an answer unless it is quick. No command can have waited long behind a quick one, so nothing is written
-    /// while the participants keep up. A quick answer to a resend shows no queue either: the first
-    /// record was lost, and
-    /// the commands that were lost with it need their own resends.
+    /// while the participants keep up. A quick answer to a resend shows no queue either: the first record was lost,
+    /// and the commands that were lost with it need their own resends.
     void add(Sent answered, Instant now) {
         var half = timeouts.getOrDefault(answered.topic(), Duration.ZERO).dividedBy(2);
         var waited = Duration.between(Objects.requireNonNullElse(answered.resentAt(), answered.at()), now);
