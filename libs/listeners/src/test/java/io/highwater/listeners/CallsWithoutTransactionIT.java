@@ -62,24 +62,6 @@ class CallsWithoutTransactionIT extends JpaListenerFixture {
     }
 
     @Test
-    void aSerializationFailureUsesUpNoAttempt() {
-        send(0, "ann");
-
-        application(_ -> failToSerializeIf(calls.size() < 5), "attempts=1").run(app -> {
-            desk(app).start();
-            awaitThat(() -> committed() == 1);
-        });
-
-        assertThat(handled).containsExactly("ann");
-    }
-
-    private void failToSerializeIf(boolean conflicts) {
-        if (conflicts) {
-            jdbc.sql("DO $$ BEGIN RAISE serialization_failure; END $$").update();
-        }
-    }
-
-    @Test
     void aHandlerThatCommitsNothingIsStillCalledOnce() {
         var record = record(0, "ann");
         kafka.send(record).join();

@@ -45,9 +45,9 @@ public final class Waiters<K, V> implements SmartLifecycle {
     }
 
     /// Returns a future that completes on a virtual thread. It fails with a [TimeoutException] after the timeout, or
-    /// when the application stops. It outlasts an outage of the database. The connection that
-    /// open-in-view keeps for
-    /// the caller's request goes back to the pool.
+    /// when the application stops. It outlasts an outage of the database.
+    ///
+    /// The connection that open-in-view keeps for the caller's request goes back to the pool.
     ///
     /// @throws IllegalStateException if the caller must hold a connection, as in a transaction
     public CompletableFuture<V> await(K key, Duration timeout) {

@@ -59,8 +59,7 @@ record SagaResource(
     /// An awaited command, and how often it was sent.
     ///
     /// @param topic the command's topic; absent for a wait, a local step, or a version that is not defined
-    /// @param behind the earlier command of that topic that was answered last; absent unless this one
-    /// has had to wait
+    /// @param behind the last answer to an earlier command of that topic; absent unless this one has had to wait
     record AwaitingResource(
             String step,
             String leg,

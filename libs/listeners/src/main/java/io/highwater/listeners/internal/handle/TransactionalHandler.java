@@ -143,7 +143,7 @@ public record TransactionalHandler(
         try {
             return execute(deliveries, invoker, check);
         } catch (RecordFailure e) {
-            // An error handler that only logs would discard every message that meets an outage or a rival.
+            // An error handler that only logs would discard every message that meets an outage or a conflict.
             var errorHandler = invoker.errorHandlerFor(Objects.requireNonNull(e.getCause()))
                     .filter(_ -> !e.isOutage() && !Failure.isSerializationFailure(e));
             execute(deliveries, errorHandler.orElseThrow(() -> e), check);

@@ -22,8 +22,9 @@ public final class ThreadConnections {
     /// @throws IllegalStateException if one must stay
     public static void releaseAll() {
         if (TransactionSynchronizationManager.isActualTransactionActive()) {
-            throw new IllegalStateException("a wait in a transaction would hold its connection, and nobody else could"
-                    + " see its changes: wait after the @Transactional method or the TransactionTemplate has returned");
+            throw new IllegalStateException(
+                    "a wait in a transaction would hold its connection, and hide its changes"
+                            + " from the work that it waits for: wait after the @Transactional method or the TransactionTemplate has returned");
         }
         if (resources(ConnectionHolder.class).anyMatch(holder -> holder.getConnectionHandle() != null)) {
             throw new IllegalStateException("a wait would hold the connection that Spring keeps until the end of a"
